@@ -146,9 +146,9 @@ ensure_built() {
   (
     ! command -v flock >/dev/null || flock 9
     if outdated; then
-      echo "building myriarch: this takes minutes, and is skipped when nothing changed" >&2
+      echo "building myriarch: this takes a minute or two, and is skipped when nothing changed" >&2
       started=$(mktemp)
-      maven -q package -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}" >&2 || fail "the build failed, see above"
+      maven -q -Pquick package -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}" >&2 || fail "the build failed, see above"
       mv "$started" "$root/target/.built"
     fi
   ) 9>"$root/target/.build-lock"
@@ -164,7 +164,7 @@ go_program() {
 
 # Compiles the tests and sets test_classpath, so that a program among them can be started.
 compile_tests() {
-  maven -q -DskipUi=true test-compile dependency:build-classpath \
+  maven -q -Pquick -DskipUi=true test-compile dependency:build-classpath \
     -Dmdep.includeScope=test -Dmdep.outputFile="$root/target/test-classpath.txt"
   test_classpath=$root/target/test-classes:$root/target/classes:$(cat "$root/target/test-classpath.txt")
 }
