@@ -199,7 +199,14 @@ final class PackageTable {
                         "redaction: no secrets in comparisons of configurations",
                         "rollout: what changes",
                         "rollout.api: shows changes and ends as rollouts do"),
-                rule("sigstore").with("dev.sigstore", "com.google.re2j"),
+                rule(
+                                "sigstore",
+                                "base: one look at a time",
+                                "files: what a repository said last",
+                                "outbound: the way to it",
+                                "sigstore.tuf: whether to believe it")
+                        .with("dev.sigstore", "com.google.re2j"),
+                rule("sigstore.tuf", "base: values and digests", "json: what a repository says"),
                 adapter(
                         "release.pg",
                         "release",

@@ -28,6 +28,7 @@ import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.SharedRate;
 import dev.myriarch.metrics.Counter;
+import dev.myriarch.sigstore.TrustedRoot;
 import dev.myriarch.version.FleetState;
 import dev.myriarch.version.pg.MemberVersionsPg;
 import java.io.IOException;
@@ -52,6 +53,7 @@ final class ArtifactCapability implements Capability {
     private final Core core;
     private final Components components;
     private final ArtifactStorePg store;
+    private final TrustedRoot trustedRoot;
     private final ArtifactCache cache;
     private final ArtifactHandlers handlers;
     private final HostGrants grants;
@@ -66,6 +68,8 @@ final class ArtifactCapability implements Capability {
         this.store = new ArtifactStorePg(core.database());
         CacheFolder folder =
                 components.add("files of artifacts", ArtifactSource.folder(this.settings));
+        this.trustedRoot =
+                ArtifactSource.trustedRoot(this.settings, folder, core.outbound(), core.clock());
         Counter results =
                 core.metrics()
                         .counter(
@@ -82,7 +86,7 @@ final class ArtifactCapability implements Capability {
                                 new Fetcher(
                                         ArtifactSource.of(this.settings, core.outbound()),
                                         folder,
-                                        ArtifactSource.checks(this.settings.verify())),
+                                        ArtifactSource.checks(this.settings.verify(), trustedRoot)),
                                 folder,
                                 this.settings.cache().maxConcurrentDownloads(),
                                 core.clock(),
@@ -128,6 +132,10 @@ final class ArtifactCapability implements Capability {
     /** The tokens with which new hosts load what they install. */
     HostGrants grants() {
         return grants;
+    }
+
+    TrustedRoot trustedRoot() {
+        return trustedRoot;
     }
 
     /** Prepares artifacts for executors. */

@@ -11,16 +11,19 @@ import dev.myriarch.outbound.HttpOptions;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
+import dev.myriarch.sigstore.FollowedRoot;
+import dev.myriarch.sigstore.TrustedRoot;
+import dev.myriarch.sigstore.TufRepository;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** What the settings say of where artifacts come from, and of what makes them trustworthy. */
 final class ArtifactSource {
@@ -103,13 +106,13 @@ final class ArtifactSource {
     }
 
     /**
-     * @throws ConfigException when the pattern or the trusted root is none
+     * @throws ConfigException when the pattern is none
      */
-    static Fetcher.Checks checks(ArtifactsConfig.Verify verify) {
+    static Fetcher.Checks checks(ArtifactsConfig.Verify verify, TrustedRoot root) {
         return new Fetcher.Checks(
                 verify.requireChecksum(),
                 verify.requireSignature()
-                        ? Optional.of(new Fetcher.Signature(signer(verify), verifier(verify)))
+                        ? Optional.of(new Fetcher.Signature(signer(verify), root))
                         : Optional.empty());
     }
 
@@ -123,11 +126,25 @@ final class ArtifactSource {
         }
     }
 
-    /** That of the program is read when it is needed, because that takes a second. */
-    static Supplier<BundleVerifier> verifier(ArtifactsConfig.Verify verify) {
-        Optional<Path> file = verify.trustedRootFile();
+    /**
+     * Nobody is called before the first signature is checked.
+     *
+     * @throws ConfigException when the file is no trusted root
+     */
+    static TrustedRoot trustedRoot(
+            ArtifactsConfig settings, CacheFolder folder, Outbound outbound, InstantSource clock) {
+        Optional<Path> file = settings.verify().trustedRootFile();
         if (file.isEmpty()) {
-            return BundleVerifier::ofPublicSigstore;
+            String mirror = settings.verify().tufRepositoryUrl();
+            URI url = mirror.isEmpty() ? TufRepository.PUBLIC : URI.create(mirror);
+            return new FollowedRoot(
+                    new TufRepository(
+                            url,
+                            Optional.empty(),
+                            caller(settings.source(), url.toString(), outbound),
+                            folder.beside("tuf")),
+                    mirror.isEmpty() ? FollowedRoot.AtFirst.BUILT_IN : FollowedRoot.AtFirst.NOTHING,
+                    clock);
         }
         try {
             BundleVerifier verifier = BundleVerifier.trusting(file.get());

@@ -30,6 +30,7 @@ import dev.myriarch.install.io.LocalBundles;
 import dev.myriarch.install.io.ReleaseBundles;
 import dev.myriarch.metrics.Counter;
 import dev.myriarch.release.pg.ReleaseStorePg;
+import dev.myriarch.sigstore.TrustedRoot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -57,7 +58,8 @@ final class InstallCapability implements Capability {
             AgentAuthenticator authenticator,
             AgentCertificates certificates,
             Preparation.Source artifacts,
-            HostGrants grants) {}
+            HostGrants grants,
+            TrustedRoot trustedRoot) {}
 
     InstallCapability(ServerSettings settings, Core core, Others others, Components components) {
         this.settings = settings;
@@ -71,7 +73,9 @@ final class InstallCapability implements Capability {
                         "files of installers", ArtifactSource.installers(settings.artifacts()));
         this.bundles =
                 components.add(
-                        "installers", new LocalBundles(source(folder), folder, core.clock()));
+                        "installers",
+                        new LocalBundles(
+                                source(folder, others.trustedRoot()), folder, core.clock()));
         Counter plans =
                 core.metrics()
                         .counter(
@@ -152,7 +156,7 @@ final class InstallCapability implements Capability {
                         .handlers());
     }
 
-    private BundleSource source(CacheFolder folder) {
+    private BundleSource source(CacheFolder folder, TrustedRoot trustedRoot) {
         if (settings.install().bundles().isPresent()) {
             return new FolderBundles(settings.install().bundles().get(), platforms, folder);
         }
@@ -176,8 +180,7 @@ final class InstallCapability implements Capability {
                                 core.outbound()),
                         folder,
                         new Fetcher.Signature(
-                                ReleaseBundles.signer(repository, version.get()),
-                                ArtifactSource.verifier(artifacts.verify())),
+                                ReleaseBundles.signer(repository, version.get()), trustedRoot),
                         "v" + version.get()));
     }
 

@@ -58,7 +58,8 @@ final class Server {
                                 auth.agents(),
                                 certificates,
                                 artifacts.source(),
-                                artifacts.grants()),
+                                artifacts.grants(),
+                                artifacts.trustedRoot()),
                         components);
         RolloutCapability rollouts =
                 new RolloutCapability(

@@ -88,7 +88,7 @@ public record ArtifactsConfig(
     /**
      * @param certificateIdentityRegexp whose signature counts
      * @param certificateOidcIssuer who vouches for the signer
-     * @param trustedRootFile empty: that of the public Sigstore, as the program knows it
+     * @param trustedRootFile empty: it comes from the repository
      * @param tufRepositoryUrl empty: the public Sigstore repository
      */
     public record Verify(

@@ -15,9 +15,6 @@ final class UnusedSettings {
     private static final Map<String, String> REASONS =
             Map.ofEntries(
                     Map.entry("rollouts.autoStart", "rollouts from Git begin by themselves"),
-                    Map.entry(
-                            "artifacts.verify.tufRepositoryUrl",
-                            "the server knows the public root; name another one with trustedRootFile"),
                     Map.entry("ui.defaultLanguage", ENGLISH),
                     Map.entry("ui.languages", ENGLISH));
 

@@ -189,6 +189,11 @@ public final class CacheFolder implements AutoCloseable {
         }
     }
 
+    /** A place for something else that is to last as long as these files. */
+    public Path beside(String name) {
+        return files.resolveSibling(name);
+    }
+
     /** A new empty file to write to. */
     public Path newDownload() throws IOException {
         return Files.createTempFile(downloads, "", ".part");

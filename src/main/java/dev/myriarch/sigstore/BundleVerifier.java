@@ -86,7 +86,7 @@ public final class BundleVerifier {
         }
     }
 
-    private static BundleVerifier trusting(byte[] trustedRoot) throws IOException {
+    static BundleVerifier trusting(byte[] trustedRoot) throws IOException {
         try {
             SigstoreTrustedRoot root =
                     SigstoreTrustedRoot.from(new ByteArrayInputStream(trustedRoot));

@@ -1,4 +1,4 @@
-/** Says who signed a file, from its Sigstore bundle and without a network. */
+/** Says who signed a file, from its Sigstore bundle, and follows the keys of Sigstore. */
 @NullMarked
 package dev.myriarch.sigstore;
 

@@ -83,6 +83,7 @@ public final class MyriarchUpdater {
                 .addSubcommand(new PrepareCommand())
                 .addSubcommand(new StatusCommand())
                 .addSubcommand(new VerifyBundleCommand())
+                .addSubcommand(new FetchTrustedRootCommand())
                 .addSubcommand(new ConfigCommand())
                 .addSubcommand(new VersionCommand())
                 .setUsageHelpWidth(WIDTH)

@@ -3,12 +3,14 @@ package dev.myriarch.updater;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
+import dev.myriarch.sigstore.FollowedRoot;
 import dev.myriarch.sigstore.Verdict;
 import dev.myriarch.updater.disk.FileHash;
 import dev.myriarch.updater.settings.IdentityPattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -25,7 +28,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify-bundle",
         description = {
-            "Says whether the release workflow signed a file for a version. Needs no network.",
+            "Says whether the release workflow signed a file for a version.",
+            "Needs a network only with --tuf-cache.",
             "Exit codes: 0 it did, 1 it did not, 2 wrong usage."
         },
         mixinStandardHelpOptions = true)
@@ -67,6 +71,14 @@ final class VerifyBundleCommand implements Callable<Integer> {
             description = "trusted_root.json; by default the public Sigstore, which is built in.")
     private @Nullable Path trustedRoot;
 
+    @Option(
+            names = "--tuf-cache",
+            paramLabel = "DIR",
+            description = "Or fetch the present keys of Sigstore, and remember them there.")
+    private @Nullable Path tufCache;
+
+    @Mixin private final TufOptions tuf = new TufOptions();
+
     @Spec private @Nullable CommandSpec spec;
 
     @Override
@@ -78,21 +90,37 @@ final class VerifyBundleCommand implements Callable<Integer> {
         if (problem.isPresent()) {
             throw wrong("--identity-regexp " + problem.get());
         }
-        BundleVerifier verifier =
-                trustedRoot == null
-                        ? BundleVerifier.ofPublicSigstore()
-                        : BundleVerifier.trusting(trustedRoot);
         Verdict verdict =
-                verifier.verify(
-                        digest(),
-                        Files.readAllBytes(Objects.requireNonNull(bundle)),
-                        ExpectedSigner.of(identity, issuer).withTag("v" + release));
+                verifier()
+                        .verify(
+                                digest(),
+                                Files.readAllBytes(Objects.requireNonNull(bundle)),
+                                ExpectedSigner.of(identity, issuer).withTag("v" + release));
         if (verdict instanceof Verdict.Refused(String reason)) {
             Objects.requireNonNull(spec).commandLine().getErr().println("refused: " + reason);
             return 1;
         }
         Objects.requireNonNull(spec).commandLine().getOut().println("verified: v" + release);
         return 0;
+    }
+
+    private BundleVerifier verifier() throws IOException {
+        if (tufCache == null) {
+            if (tuf.isAnyGiven()) {
+                throw wrong("nothing is fetched without --tuf-cache");
+            }
+            return trustedRoot == null
+                    ? BundleVerifier.ofPublicSigstore()
+                    : BundleVerifier.trusting(trustedRoot);
+        }
+        if (trustedRoot != null) {
+            throw wrong("give --trusted-root or --tuf-cache, not both");
+        }
+        return new FollowedRoot(
+                        tuf.repository(tufCache),
+                        FollowedRoot.AtFirst.NOTHING,
+                        InstantSource.system())
+                .verifier();
     }
 
     private byte[] digest() throws IOException {

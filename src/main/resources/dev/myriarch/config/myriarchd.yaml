@@ -165,8 +165,8 @@ artifacts:
     requireSignature: true          # check who signed it, with Sigstore
     certificateIdentityRegexp: "^https://github\\.com/open-telemetry/opentelemetry-collector-releases/\\.github/workflows/base-(binary-)?release\\.yaml@refs/tags/v[0-9]+\\.[0-9]+\\.[0-9]+$"  # whose signature counts
     certificateOidcIssuer: https://token.actions.githubusercontent.com  # who vouches for the signer
-    trustedRootFile: ""             # trusted_root.json of another Sigstore, or a newer one; empty: the public one
-    tufRepositoryUrl: ""            # where it is fetched; empty: from Sigstore
+    trustedRootFile: ""             # trusted_root.json for a server without a network, or of another Sigstore; empty: it is fetched
+    tufRepositoryUrl: ""            # where it is fetched, which then has to work; empty: from Sigstore if that can be reached
 
 install:
   enabled: true                     # false: the routes for new hosts answer 404

@@ -5,6 +5,7 @@ import dev.myriarch.artifact.ReleasedFile;
 import dev.myriarch.files.CacheFolder;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
+import dev.myriarch.sigstore.TrustedRoot;
 import dev.myriarch.sigstore.Verdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -34,7 +34,16 @@ public final class Fetcher {
     public record Checks(boolean checksum, Optional<Signature> signature) {}
 
     /** The expected signer, and what checks the signature. */
-    public record Signature(ExpectedSigner signer, Supplier<BundleVerifier> verifier) {}
+    public record Signature(ExpectedSigner signer, TrustedRoot root) {
+        Verdict verify(byte[] sha256, byte[] bundle, String tag) throws FetchException {
+            try {
+                return root.verifier().verify(sha256, bundle, signer.withTag(tag));
+            } catch (IOException e) {
+                // That says nothing against the file.
+                throw FetchException.missing(String.valueOf(e.getMessage()), e);
+            }
+        }
+    }
 
     public Fetcher(ReleaseSource source, CacheFolder folder, Checks checks) {
         this.source = source;
@@ -169,13 +178,8 @@ public final class Fetcher {
 
     private Signed verify(ReleasedFile file, String sha256, byte[] bundle) throws FetchException {
         Signature signature = checks.signature().orElseThrow();
-        return switch (signature
-                .verifier()
-                .get()
-                .verify(
-                        HexFormat.of().parseHex(sha256),
-                        bundle,
-                        signature.signer().withTag(file.signedTag()))) {
+        return switch (signature.verify(
+                HexFormat.of().parseHex(sha256), bundle, file.signedTag())) {
             case Verdict.Verified(String signer) -> new Signed(signer, bundle);
             case Verdict.Refused(String reason) ->
                     throw FetchException.refused(

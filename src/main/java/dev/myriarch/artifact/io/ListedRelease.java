@@ -63,11 +63,7 @@ public final class ListedRelease {
         byte[] list = source.small(url(LIST), LIST_BYTES);
         byte[] bundle =
                 source.small(url(LIST + ".sigstore.json"), BundleVerifier.MAXIMUM_BUNDLE_BYTES);
-        Verdict verdict =
-                signature
-                        .verifier()
-                        .get()
-                        .verify(Sha256.digest(list), bundle, signature.signer().withTag(tag));
+        Verdict verdict = signature.verify(Sha256.digest(list), bundle, tag);
         if (verdict instanceof Verdict.Refused(String reason)) {
             throw FetchException.refused(
                     "the signature of %s %s does not count: %s".formatted(LIST, tag, reason));

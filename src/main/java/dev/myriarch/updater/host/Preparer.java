@@ -23,7 +23,8 @@ public final class Preparer implements Preparation {
     private final HttpCaller http;
 
     /**
-     * @param spool folder for the archive while it is loaded; it holds nothing else
+     * @param spool folder for the archive while it is loaded; it holds nothing else. What Sigstore
+     *     said of its keys is kept beside it.
      */
     public Preparer(UpdateRules rules, Path spool, Disk disk, HttpCaller http) {
         this.rules = rules;
@@ -39,7 +40,8 @@ public final class Preparer implements Preparation {
                 SemanticVersion.parse(offer.version())
                         .orElseThrow(() -> new IOException("the offered version is none"));
         Path archive = new Download(http, disk, spool, rules.downloads()).load(offer, downloaded);
-        new Signatures(rules.signatures()).require(offer.sha256(), offer.signature(), version);
+        new Signatures(rules.signatures(), http, spool.resolveSibling("tuf"))
+                .require(offer.sha256(), offer.signature(), version);
         disk.createFolder(staging);
         disk.makeExecutable(staging);
         UpdateRules.Place place = rules.place();

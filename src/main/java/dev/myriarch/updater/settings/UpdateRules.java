@@ -72,11 +72,16 @@ public record UpdateRules(
     }
 
     /**
-     * @param trustedRootFile empty: that of the public Sigstore, as the program knows it
+     * @param trustedRootFile empty: that of the public Sigstore
+     * @param tufRepository where that is fetched; empty: as the program knows it
      * @param identity of the signer, an anchored pattern
      */
     public record Signatures(
-            boolean required, Optional<Path> trustedRootFile, String identity, String issuer) {}
+            boolean required,
+            Optional<Path> trustedRootFile,
+            Optional<URI> tufRepository,
+            String identity,
+            String issuer) {}
 
     /** When a host counts as well after a change. */
     public record Health(
@@ -140,6 +145,7 @@ public record UpdateRules(
         return new Signatures(
                 section.bool("requireSignature", true),
                 section.path("trustedRootFile"),
+                Addresses.optional(section, "tufRepositoryUrl", "http", "https"),
                 section.text("certificateIdentityRegexp", IdentityPattern.UPSTREAM),
                 section.text("oidcIssuer", "https://token.actions.githubusercontent.com"));
     }

@@ -30,6 +30,7 @@ update:
   relays: true                                       # a relay of the site that the server names is asked first; false: only the addresses above
   requireSignature: true                             # false: packages without a signature are taken
   trustedRootFile: ""                                # trusted_root.json of another Sigstore, or a newer one; empty: the public one
+  tufRepositoryUrl: ""                               # where the public one is fetched before an update; empty: as this version knows it
   certificateIdentityRegexp: "^https://github\\.com/open-telemetry/opentelemetry-collector-releases/\\.github/workflows/base-release\\.yaml@refs/tags/v[0-9]+\\.[0-9]+\\.[0-9]+$" # who may have signed, from ^ to $
   oidcIssuer: https://token.actions.githubusercontent.com # who vouched for the signer
   preflightValidate: true                            # a new collector has to accept the current configuration first

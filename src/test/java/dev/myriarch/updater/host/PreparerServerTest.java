@@ -9,6 +9,7 @@ import dev.myriarch.base.Secret;
 import dev.myriarch.base.Sha256;
 import dev.myriarch.http.Cidr;
 import dev.myriarch.outbound.Outbound;
+import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.updater.disk.RealDisk;
 import dev.myriarch.updater.install.HostService.Identity;
 import dev.myriarch.updater.install.PackageOffer;
@@ -17,6 +18,7 @@ import dev.myriarch.updater.settings.UpdateRules.Activation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +50,7 @@ class PreparerServerTest {
     private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
     private final List<String> steps = new ArrayList<>();
     private HttpServer server;
+    private Optional<URI> tufRepository = Optional.empty();
     private String signer = WORKFLOW;
     private Duration idleTimeout = Duration.ofSeconds(60);
     private long maximum = 1 << 20;
@@ -133,7 +136,8 @@ class PreparerServerTest {
                                 true),
                         new UpdateRules.Signatures(
                                 true,
-                                Optional.of(ROOT),
+                                Optional.of(ROOT).filter(_ -> tufRepository.isEmpty()),
+                                tufRepository,
                                 signer,
                                 "https://token.actions.githubusercontent.com"),
                         new UpdateRules.Health(
@@ -160,6 +164,19 @@ class PreparerServerTest {
         assertThatThrownBy(() -> prepare(offer))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(reason);
+    }
+
+    @Test
+    void nothingIsPreparedWhileTheRepositoryOfKeysThatIsNamedHasNone() throws IOException {
+        try (ReleaseMirror empty = ReleaseMirror.start()) {
+            tufRepository = Optional.of(URI.create(empty.url()));
+            refused(
+                    offer("/packages/whole", "good"),
+                    "no trusted root of Sigstore came from localhost");
+            assertThat(empty.requests())
+                    .as("without the token of the offer")
+                    .containsExactly("11.root.json - -");
+        }
     }
 
     @Test

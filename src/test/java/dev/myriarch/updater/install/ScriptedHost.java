@@ -60,7 +60,7 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
                 new UpdateRules.Service("otelcol-supervisor", folder.resolve("supervisor")),
                 new UpdateRules.Versions(Optional.empty(), false, Duration.ofMinutes(10), true),
                 new UpdateRules.Downloads(List.of(), 1 << 20, Duration.ofSeconds(60), 0, true),
-                new UpdateRules.Signatures(true, Optional.empty(), "", ""),
+                new UpdateRules.Signatures(true, Optional.empty(), Optional.empty(), "", ""),
                 new UpdateRules.Health(
                         Optional.empty(),
                         Optional.empty(),

@@ -44,6 +44,7 @@ class UpdaterSettingsTest {
                     Map.entry("update.minimumVersion", "0.149.0"),
                     Map.entry("update.allowedUrlPrefixes", "https://mirror.example.com/a"),
                     Map.entry("update.certificateIdentityRegexp", "^other$"),
+                    Map.entry("update.tufRepositoryUrl", "https://tuf.example.com"),
                     Map.entry("update.supervisorHealthUrl", "http://127.0.0.1:1/"),
                     Map.entry("update.collectorHealthUrl", "http://127.0.0.1:1/"),
                     Map.entry("container.seedPolicy", "image"),

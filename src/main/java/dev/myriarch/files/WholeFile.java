@@ -1,0 +1,32 @@
+package dev.myriarch.files;
+
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.UUID;
+
+/** Small files without secrets, of which readers see the old content or the new one. */
+public final class WholeFile {
+    private WholeFile() {}
+
+    /** Makes the folder too. Of several who write at once the last one wins. */
+    public static void write(Path file, byte[] content) throws IOException {
+        Path part = file.toAbsolutePath().resolveSibling(UUID.randomUUID() + ".part");
+        try {
+            Files.createDirectories(part.getParent());
+            try {
+                Files.write(part, content, CREATE_NEW, WRITE, SYNC);
+                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(part);
+            }
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be written: look at its folder and disk", e);
+        }
+    }
+}

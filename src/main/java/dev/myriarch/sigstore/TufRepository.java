@@ -1,0 +1,96 @@
+package dev.myriarch.sigstore;
+
+import dev.myriarch.outbound.HttpAnswer;
+import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.HttpCaller;
+import dev.myriarch.sigstore.tuf.TufClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Where a Sigstore publishes its trusted root, and what is remembered of that place. */
+public final class TufRepository {
+    public static final URI PUBLIC = URI.create("https://tuf-repo-cdn.sigstore.dev");
+
+    /** sigstore-java brings it; all later ones follow from it. */
+    private static final String PUBLIC_FIRST_ROOT = "/dev/sigstore/tuf/sigstore-tuf-root/root.json";
+
+    private static final String TARGET = "trusted_root.json";
+    private static final HttpCall.Limits LIMITS =
+            new HttpCall.Limits(Duration.ofSeconds(15), TufClient.MAXIMUM_BYTES, 3);
+
+    private final String url;
+    private final String host;
+    private final Optional<Path> firstRoot;
+    private final HttpCaller http;
+    private final TufFolder cache;
+
+    /**
+     * @param firstRoot a {@code root.json} of the repository; empty for the public one and its
+     *     mirrors
+     * @param cache a folder for nothing else, which need not exist
+     */
+    public TufRepository(URI url, Optional<Path> firstRoot, HttpCaller http, Path cache) {
+        this.url = url.toString().replaceFirst("/+$", "");
+        this.host = Objects.toString(url.getHost(), "that address");
+        this.firstRoot = firstRoot;
+        this.http = http;
+        this.cache = new TufFolder(cache);
+    }
+
+    /** The {@code trusted_root.json} that it has now, when signatures can be checked with it. */
+    public byte[] fetch(Instant now) throws IOException {
+        try {
+            byte[] root = new TufClient(this::load, cache, now).fetch(firstRoot(), TARGET);
+            BundleVerifier.trusting(root);
+            return root;
+        } catch (IOException e) {
+            throw new IOException(
+                    "no trusted root of Sigstore came from %s: %s".formatted(host, e.getMessage()),
+                    e);
+        }
+    }
+
+    /** What it had last, as long as it vouches for that and has told of nothing newer. */
+    Optional<byte[]> remembered(Instant now) {
+        try {
+            return Optional.of(new TufClient(cache, cache, now).fetch(firstRoot(), TARGET));
+        } catch (IOException expiredOrIncomplete) {
+            return Optional.empty();
+        }
+    }
+
+    boolean hasNeverAnswered() {
+        return cache.isUnused();
+    }
+
+    private byte[] firstRoot() throws IOException {
+        try (InputStream root =
+                firstRoot.isPresent()
+                        ? Files.newInputStream(firstRoot.get())
+                        : Objects.requireNonNull(
+                                TufRepository.class.getResourceAsStream(PUBLIC_FIRST_ROOT))) {
+            return root.readNBytes(TufClient.MAXIMUM_BYTES);
+        } catch (IOException e) {
+            throw new IOException("the first root cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private Optional<byte[]> load(String name) throws IOException {
+        HttpAnswer answer = http.send(HttpCall.get(URI.create(url + "/" + name), Map.of(), LIMITS));
+        return switch (answer.status()) {
+            case 200 -> Optional.of(answer.body());
+            // Buckets that nobody may list say 403 for what they do not have.
+            case 403, 404 -> Optional.empty();
+            default ->
+                    throw new IOException("it answered %d for %s".formatted(answer.status(), name));
+        };
+    }
+}

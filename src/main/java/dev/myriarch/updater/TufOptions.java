@@ -1,0 +1,49 @@
+package dev.myriarch.updater;
+
+import dev.myriarch.outbound.Outbound;
+import dev.myriarch.sigstore.TufRepository;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How a command gets to the repository in which a Sigstore publishes its keys. */
+final class TufOptions {
+    @Option(
+            names = "--tuf-url",
+            paramLabel = "URL",
+            description =
+                    "A mirror, or the repository of another Sigstore; by default the public one.")
+    private @Nullable URI url;
+
+    @Option(
+            names = "--tuf-root",
+            paramLabel = "FILE",
+            description = "A root.json of that other Sigstore, from somebody you trust.")
+    private @Nullable Path firstRoot;
+
+    @Option(
+            names = "--ca-file",
+            paramLabel = "FILE",
+            description = "Authorities besides those of the system.")
+    private @Nullable Path caFile;
+
+    @Option(
+            names = "--proxy",
+            paramLabel = "URL",
+            description = "Such as http://proxy.example.com:3128.")
+    private @Nullable URI proxy;
+
+    boolean isAnyGiven() {
+        return url != null || firstRoot != null || caFile != null || proxy != null;
+    }
+
+    TufRepository repository(Path cache) {
+        return new TufRepository(
+                url == null ? TufRepository.PUBLIC : url,
+                Optional.ofNullable(firstRoot),
+                Outbound.ofHost(Optional.ofNullable(caFile), Optional.ofNullable(proxy)).http(),
+                cache);
+    }
+}

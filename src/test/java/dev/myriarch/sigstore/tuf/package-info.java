@@ -1,0 +1,4 @@
+@NullMarked
+package dev.myriarch.sigstore.tuf;
+
+import org.jspecify.annotations.NullMarked;
