@@ -207,6 +207,9 @@ public final class ArtifactCache implements Preparation.Source, AutoCloseable {
             results.accept("ready");
             return Optional.empty();
         } catch (FetchException e) {
+            // The stop has ended the download. It must not keep the claim from being given back, or
+            // the other replicas wait until it is old enough to be taken over.
+            var _ = Thread.interrupted();
             // A replica that stops says nothing about the artifact.
             claim.get()
                     .end(

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -138,6 +139,35 @@ final class ArtifactCachePgTest {
         assertThat(mirror.requests()).hasSize(4);
         assertThat(folder.resolve("one/sha256/" + Sha256.hex(archive))).exists();
         assertThat(folder.resolve("one/downloads")).isEmptyDirectory();
+    }
+
+    @Test
+    void aReplicaFetchesThreeAtATimeAndLeavesThemToOthersWhenItStops() throws IOException {
+        List<String> platforms = List.of(LINUX, "linux/arm64", "windows/amd64", "windows/arm64");
+        Semaphore answers = new Semaphore(0);
+        List<Integer> endedBefore = Collections.synchronizedList(new ArrayList<>());
+        ArtifactCache replica = replica();
+        for (String platform : platforms) {
+            mirror.answerOnce(
+                    ReleaseMirror.asset(VERSION, platform) + ".sha256",
+                    exchange -> {
+                        endedBefore.add(results.size());
+                        answers.acquireUninterruptibly();
+                        exchange.sendResponseHeaders(404, -1);
+                    });
+            assertThat(replica.prepare(key(platform))).isInstanceOf(Preparation.Pending.class);
+        }
+
+        Await.until("three ask", SOON, () -> endedBefore.size() >= 3);
+        answers.release();
+        Await.until("the fourth asks", SOON, () -> endedBefore.size() == 4);
+        assertThat(endedBefore).containsExactly(0, 0, 0, 1);
+
+        replica.close();
+        answers.release(3);
+        assertThat(store.list())
+                .filteredOn(each -> each.state() instanceof Artifact.State.Pending)
+                .hasSize(3);
     }
 
     /** What the source does wrong, and words of the reason that people get. */
