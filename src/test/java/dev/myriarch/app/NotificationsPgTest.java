@@ -22,6 +22,8 @@ import dev.myriarch.outbound.Outbound;
 import dev.myriarch.release.Release;
 import dev.myriarch.release.pg.PendingReleases;
 import dev.myriarch.release.pg.ReleaseStorePg;
+import dev.myriarch.rollout.OperatorAction;
+import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.rollout.pg.PendingNotices;
 import dev.myriarch.system.pg.KeyValueStorePg;
 import dev.myriarch.testing.AgentReports;
@@ -160,6 +162,70 @@ class NotificationsPgTest {
         look();
         look();
         assertThat(heard).containsExactly("rollout.stuck: The rollout in f does not move");
+    }
+
+    @Test
+    void aRolloutSaysThatItWaitsForAPersonAndThatItIsComplete() {
+        lab.apply(
+                "r2",
+                "0.149.1",
+                "{executor: manual}",
+                "{healthWait: 1s, waves: [{name: all, percent: 100, requireApproval: true}]}",
+                "");
+        lab.report(1, "0.149.0");
+        lab.run();
+        assertThat(heardUntil(RolloutStatus.WAITING_APPROVAL))
+                .contains("rollout.waiting_approval: A rollout in f waits for an approval");
+
+        lab.act(OperatorAction.APPROVE);
+        lab.awaitStates("host-1 in_progress");
+        lab.report(1, "0.149.1");
+        assertThat(heardUntil(RolloutStatus.COMPLETED))
+                .containsExactly("rollout.completed: The rollout in f is complete");
+    }
+
+    @Test
+    void aRolloutSaysThatItStoppedAndThatItWasTakenBack() {
+        failAndRollBack();
+        lab.report(1, "0.149.0");
+        assertThat(heardUntil(RolloutStatus.ROLLED_BACK))
+                .containsExactly("rollout.rolled_back: The rollout in f was taken back");
+    }
+
+    @Test
+    void aRolloutWhoseAgentDoesNotGetBackSaysThatItFailed() {
+        failAndRollBack();
+        assertThat(heardUntil(RolloutStatus.FAILED))
+                .containsExactly("rollout.failed: The rollout in f failed");
+    }
+
+    private void failAndRollBack() {
+        lab.report(1, "0.149.0");
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+        lab.report(1, "0.149.1");
+        lab.health(1, false, "StatusPermanentError");
+        assertThat(heardUntil(RolloutStatus.PAUSED))
+                .containsExactlyInAnyOrder(
+                        "rollout.started: A rollout begins in f",
+                        "rollout.paused: The rollout in f is paused");
+        lab.act(OperatorAction.ROLLBACK);
+        lab.run();
+    }
+
+    /** Lets time pass until the rollout is so; what the channel heard since it was asked last. */
+    private List<String> heardUntil(RolloutStatus status) {
+        lab.await(
+                status.text(),
+                rollout -> {
+                    lab.clock().advance(Duration.ofMinutes(1));
+                    return rollout.state().status() == status;
+                });
+        heard.clear();
+        try (Notifier notifier = notifier()) {
+            new RolloutNotices(new PendingNotices(values), lab.rollouts(), notifier).tell();
+        }
+        return List.copyOf(heard);
     }
 
     /** The leader stored the release with what is to be said of it, and ended. */
