@@ -7,11 +7,15 @@ import dev.myriarch.json.Json;
 import dev.myriarch.myrctl.remote.Fields;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.GitHttpServer;
+import dev.myriarch.testing.GitRepository;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.PythonPackages;
 import dev.myriarch.testing.QuickstartCopy;
+import dev.myriarch.testing.TestCertificate;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,6 +142,84 @@ class AssistantScenarioTest {
                 pause(operator, rollout);
             }
         }
+    }
+
+    @Test
+    void anAssistantLearnsWhatABranchAndAnUpgradeWouldDo() throws IOException {
+        Path python = PythonPackages.install(AssistantScenarioTest.class);
+        QuickstartCopy files = QuickstartCopy.in(folder.resolve("repository"));
+        GitRepository repository = GitRepository.in(files.folder(), AssistantScenarioTest.class);
+        repository.commit("Begin");
+        repository.git("switch", "--create", "slower");
+        files.replace("blueprints/base.yaml", "default: 5s", "default: 77s");
+        String proposed = repository.commit("Wait longer");
+        TestCertificate authority = TestCertificate.authority("authority");
+        authority.writeCertificate(folder, "authority");
+        try (GitHttpServer git = new GitHttpServer(folder, authority.issue("server"));
+                DevServer server =
+                        DevServer.withSettings(
+                                git.url("repository/.git"),
+                                folder.resolve("state"),
+                                4,
+                                settings(git));
+                Assistant assistant = new Assistant(python, server, "2026-07-28")) {
+            assistant.next();
+            Await.present(
+                    "a host that runs what it is offered",
+                    LIMIT,
+                    () -> first(assistant.data("agents", Map.of("fleet", FLEET, "state", "ok"))));
+            Await.until(
+                    "both releases",
+                    LIMIT,
+                    () -> Fields.list(assistant.data("releases", Map.of()), "items").size() == 2);
+
+            Value plan = assistant.data("plan", Map.of("branch", "slower"));
+            assertThat(Fields.text(plan, "revision")).isEqualTo(proposed);
+            assertThat(Fields.text(plan, "changed")).matches("[1-4]");
+            assertThat(Fields.text(plan, "fleets")).contains(FLEET, "77s");
+            assertThat(assistant.refusal("plan", Map.of("branch", "nowhere"))).contains("nowhere");
+
+            List<Value> changes =
+                    Fields.list(
+                            assistant.data(
+                                    "what_breaks", Map.of("from", "0.149.0", "to", "0.999.0")),
+                            "breakingChanges");
+            assertThat(Fields.text(changes.getFirst(), "component")).isEqualTo("exporter/otlp");
+            assertThat(Fields.text(changes.getFirst(), "usedBy")).contains(FLEET, "blueprints/");
+            assertThat(Json.write(changes.getLast())).contains("more are left out");
+        }
+    }
+
+    /** With releases whose one change that matters follows more than an answer has room for. */
+    private Path settings(GitHttpServer git) throws IOException {
+        Path changelogs = Files.createDirectories(folder.resolve("releases/changelogs"));
+        Files.writeString(
+                changelogs.resolveSibling("releases.json"),
+                """
+                [{"tag_name": "v0.999.0", "published_at": "2026-09-01T10:00:00Z",
+                  "html_url": "https://github.com/owner/releases/releases/tag/v0.999.0",
+                  "assets": [{"name": "otelcol-contrib_0.999.0_linux_amd64.tar.gz"}]},
+                 {"tag_name": "v0.998.0", "published_at": "2026-08-01T10:00:00Z",
+                  "html_url": "https://github.com/owner/releases/releases/tag/v0.998.0",
+                  "assets": [{"name": "otelcol-contrib_0.998.0_linux_amd64.tar.gz"}]}]
+                """);
+        Files.writeString(
+                changelogs.resolve("opentelemetry-collector.md"), "## v0.999.0\n## v0.998.0\n");
+        Files.writeString(
+                changelogs.resolve("opentelemetry-collector-contrib.md"),
+                "## v0.999.0\n\n### Breaking changes\n\n"
+                        + "- `receiver/kafka`: Has no brokers any more (#13)\n".repeat(150)
+                        + "\n## v0.998.0\n\n### Breaking changes\n\n"
+                        + "- `exporter/otlp`: Wants a name (#12)\n");
+        Files.writeString(folder.resolve("token"), git.token());
+        return Files.writeString(
+                folder.resolve("settings.yaml"),
+                """
+                releases: {enabled: true, fixtureDir: %1$s/releases}
+                gitops:
+                  auth: {username: myriarch, tokenFile: %1$s/token, caFile: %1$s/authority.crt}
+                """
+                        .formatted(folder));
     }
 
     /** Asks as the page of the documentation does; gives the rollout that the host waits for. */

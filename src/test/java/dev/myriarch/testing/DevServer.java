@@ -85,6 +85,11 @@ public final class DevServer implements AutoCloseable {
 
     /** As {@link #withFleet(Path, Path, int)}, with a file of settings. */
     public static DevServer withSettings(Path gitops, Path state, int agents, Path settings) {
+        return withSettings(gitops.toString(), state, agents, settings);
+    }
+
+    /** The same for a folder or the address of a repository. */
+    public static DevServer withSettings(String repository, Path state, int agents, Path settings) {
         letPostgresIn(state);
         return new DevServer(
                 launch(
@@ -92,7 +97,7 @@ public final class DevServer implements AutoCloseable {
                                 "--listen",
                                 "127.0.0.1:0",
                                 "--gitops",
-                                gitops.toString(),
+                                repository,
                                 "--state",
                                 state.toString(),
                                 "--agents",

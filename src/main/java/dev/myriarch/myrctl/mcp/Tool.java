@@ -1,11 +1,16 @@
 package dev.myriarch.myrctl.mcp;
 
+import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.Parameter;
+import dev.myriarch.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -76,7 +81,8 @@ enum Tool {
             about("distribution", "otelcol-contrib when missing")),
     WHAT_BREAKS(
             Operation.COMPARE_VERSIONS,
-            "What changes and breaks between two versions of collectors, and for which fleets.",
+            "What changes and breaks between two versions of collectors, and for which fleets."
+                    + " What concerns the most agents comes first.",
             about("distribution", "otelcol-contrib when missing"),
             about("from", "The version that runs, such as 0.150.0"),
             about("to", "The version that is to run")),
@@ -107,6 +113,12 @@ enum Tool {
 
     /** More than that nobody reads, and an assistant forgets what it was asked. */
     private static final Parameter.Whole PAGE = new Parameter.Whole(1, 50);
+
+    /** What fleets use, then what may concern anybody, then the rest. */
+    private static final Comparator<JsonObject> BY_CONCERN =
+            Comparator.<JsonObject>comparingLong(
+                            change -> -change.integer("agents", 0, Long.MAX_VALUE))
+                    .thenComparing(change -> !change.text("scope").equals("general"));
 
     private final Operation operation;
     private final String about;
@@ -144,6 +156,27 @@ enum Tool {
     /** Whether it changes anything. A plan is only asked for like an action. */
     boolean isAction() {
         return !operation.method().equals("GET") && this != PLAN;
+    }
+
+    /**
+     * Long lists lose their end on the way to the assistant. A few releases have hundreds of
+     * changes, and the one that matters must not be among those.
+     */
+    Value arranged(Value answer) {
+        if (this != WHAT_BREAKS) {
+            return answer;
+        }
+        JsonObject comparison = JsonObject.ofStored(answer, "the comparison");
+        Map<String, Value> fields = new LinkedHashMap<>(comparison.entries());
+        for (String list : List.of("breakingChanges", "deprecations")) {
+            List<Value> changes =
+                    comparison.objects(list).stream()
+                            .sorted(BY_CONCERN)
+                            .<Value>map(change -> new Value.Mapping(change.entries()))
+                            .toList();
+            fields.put(list, new Value.Sequence(changes));
+        }
+        return new Value.Mapping(fields);
     }
 
     List<Argument> arguments() {

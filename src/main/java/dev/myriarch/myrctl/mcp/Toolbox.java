@@ -99,7 +99,7 @@ public final class Toolbox {
                             .formatted(tool.text()));
         }
         try {
-            return content(DataText.marked(ask(tool, arguments, assistant)), false);
+            return content(DataText.marked(tool.arranged(ask(tool, arguments, assistant))), false);
         } catch (MyriarchException wrong) {
             return content(DataText.refusal(String.valueOf(wrong.getMessage())), true);
         } catch (RemoteException refusal) {
