@@ -27,9 +27,14 @@ public record Selector(Map<String, String> matchAttributes, List<Condition> matc
 
     /** Whether all conditions hold for {@code view}, an attribute view. */
     public boolean matches(Map<String, String> view) {
-        return matchAttributes.entrySet().stream()
-                        .allMatch(wanted -> wanted.getValue().equals(view.get(wanted.getKey())))
-                && matchExpressions.stream().allMatch(condition -> condition.matches(view));
+        // Asked for each pair of agent and fleet, and mostly over at the first attribute: a stream
+        // would cost more than the answer.
+        for (Map.Entry<String, String> wanted : matchAttributes.entrySet()) {
+            if (!wanted.getValue().equals(view.get(wanted.getKey()))) {
+                return false;
+            }
+        }
+        return matchExpressions.stream().allMatch(condition -> condition.matches(view));
     }
 
     /**

@@ -144,7 +144,8 @@ final class SampleCheck {
                                 sample.components().or(() -> components))
                         .withCollectorVersion(sample.collectorVersion());
         Map<String, String> view = agent.attributes();
-        switch (FleetMatcher.match(snapshot.fleets(), view)) {
+        List<Fleet> candidates = FleetMatcher.candidates(snapshot.fleets(), view);
+        switch (FleetMatcher.match(candidates, view)) {
             case FleetMatcher.Match.Member _ -> {}
             case FleetMatcher.Match.Ambiguous ambiguous ->
                     issues.warning(
@@ -161,7 +162,7 @@ final class SampleCheck {
         if (isBridge(sample)) {
             return true;
         }
-        for (Fleet fleet : FleetMatcher.candidates(snapshot.fleets(), view)) {
+        for (Fleet fleet : candidates) {
             if (!mayRender(sample)) {
                 return false;
             }

@@ -8,18 +8,26 @@ import dev.myriarch.myrctl.report.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Sorts what a validation found by the object, or the file, that it is about. Immutable. */
 final class Cases {
     private final Report.Source source;
     private final SnapshotValidator.Result result;
     private final boolean strict;
+    private final Set<String> samples;
 
     private Cases(Report.Source source, SnapshotValidator.Result result, boolean strict) {
         this.source = source;
         this.result = result;
         this.strict = strict;
+        this.samples =
+                result.objects().stream()
+                        .filter(SampleAgent.class::isInstance)
+                        .map(each -> each.meta().key())
+                        .collect(Collectors.toUnmodifiableSet());
     }
 
     static List<Report.Case> of(
@@ -57,11 +65,7 @@ final class Cases {
         if (issues.stream().anyMatch(this::fails)) {
             return new Report.Outcome.Failed(Report.count(issues.size(), "issue"), text(issues));
         }
-        boolean isSample =
-                result.objects().stream()
-                        .anyMatch(each ->
-                                each instanceof SampleAgent && each.meta().key().equals(name));
-        return isSample && result.snapshot().isEmpty()
+        return samples.contains(name) && result.snapshot().isEmpty()
                 ? new Report.Outcome.Skipped("the repository has errors; see the other cases")
                 : new Report.Outcome.Passed(text(issues));
     }
