@@ -49,7 +49,7 @@ const { browser, page, noteSession } = await openBrowser();
 page.setDefaultTimeout(20_000);
 try {
   await page.goto(`${settings.baseUrl}/agents`);
-  await page.getByLabel('User name').fill(settings.username);
+  await page.getByLabel('Username').fill(settings.username);
   await page.getByLabel('Password').fill(settings.password);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('heading', { level: 1, name: 'Agents' }).waitFor();

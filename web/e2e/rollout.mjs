@@ -57,7 +57,7 @@ export async function steerRollout(page, fleet) {
   await examineState(page, 'rollout-approval');
 
   await pressByKeyboard(page, button(page, 'Approve'));
-  const approval = page.getByRole('dialog', { name: /^Approve the wave/ });
+  const approval = page.getByRole('dialog', { name: /^Approve wave/ });
   const approve = approval.getByRole('button', { name: /^Approve for/ });
   await approve.waitFor();
   await examineState(page, 'rollout-approve-dialog');

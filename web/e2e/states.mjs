@@ -27,7 +27,7 @@ async function look({ name, path, text }) {
 
 try {
   await page.goto(`${settings.baseUrl}/rollouts`);
-  await page.getByLabel('User name').fill(settings.username);
+  await page.getByLabel('Username').fill(settings.username);
   await page.getByLabel('Password').fill(settings.password);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
   await page.getByRole('heading', { level: 1, name: 'Rollouts' }).waitFor();

@@ -30,7 +30,7 @@ async function signIn(page) {
   await page.goto(`${settings.baseUrl}/agents?sort=-lastSeenAt`);
   await heading(page, 'Sign in to myriarch');
   await examine(page, 'login');
-  await page.getByLabel('User name').fill(settings.username);
+  await page.getByLabel('Username').fill(settings.username);
   await page.getByLabel('Password').fill(settings.password);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await heading(page, 'Agents');
@@ -68,11 +68,11 @@ async function tryKeyboard(page) {
 async function filterAgents(page) {
   await go(page, '/agents');
   await page.getByLabel('Filter agents').fill('no-such-host-anywhere');
-  await page.getByText('No agent matches the filter').waitFor();
+  await page.getByText('No agents match the filter').waitFor();
   assert.match(page.url(), /q=no-such-host-anywhere/, 'the filter is in the address');
   await examine(page, 'agents-nothing-matches');
   await page.getByRole('button', { name: 'Clear the filter' }).click();
-  await page.getByText('No agent matches the filter').waitFor({ state: 'hidden' });
+  await page.getByText('No agents match the filter').waitFor({ state: 'hidden' });
 }
 
 /**

@@ -76,7 +76,7 @@ async function openRollout(page) {
 
 const { browser, page } = await openBrowser();
 await page.goto(`${settings.baseUrl}/rollouts`);
-await page.getByLabel('User name').fill(settings.username);
+await page.getByLabel('Username').fill(settings.username);
 await page.getByLabel('Password').fill(settings.password);
 await page.getByRole('button', { name: 'Sign in', exact: true }).click();
 await page.getByRole('heading', { level: 1, name: 'Rollouts' }).waitFor();
@@ -86,7 +86,7 @@ await page.setViewportSize(PHONE);
 await openRollout(page);
 const watch = myrctl('rollout', 'watch', fleet);
 await button(page, 'Approve').click();
-const approval = page.getByRole('dialog', { name: /^Approve the wave/ });
+const approval = page.getByRole('dialog', { name: /^Approve wave/ });
 await approval.getByLabel(/^Reason/).fill('the canary is fine');
 await examine(page, 'walk-approve');
 await approval.getByRole('button', { name: /^Approve for/ }).click();

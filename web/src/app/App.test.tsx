@@ -14,7 +14,7 @@ beforeEach(() => window.history.replaceState(null, '', '/'));
 afterEach(() => window.history.replaceState(null, '', '/'));
 
 async function signIn(password: string): Promise<void> {
-  fireEvent.change(await screen.findByLabelText('User name'), { target: { value: 'admin' } });
+  fireEvent.change(await screen.findByLabelText('Username'), { target: { value: 'admin' } });
   fireEvent.change(screen.getByLabelText('Password'), { target: { value: password } });
   fireEvent.click(screen.getByRole('button', { name: 'Sign in' }));
 }
@@ -67,7 +67,7 @@ describe('the application', () => {
     open('/');
     await screen.findByText('Live');
     markSignedOut();
-    await screen.findByText('You are signed out.');
+    await screen.findByText("You're signed out.");
     await screen.findByText('Signed out');
     const before = api.requests.length;
     api.broadcast('stats.changed', {});
@@ -82,9 +82,9 @@ describe('the application', () => {
     fireEvent.change(filter, { target: { value: 'half a wo' } });
     api.sessions.clear();
     act(markSignedOut);
-    await screen.findByText(/Nothing on this page is lost/);
+    await screen.findByText(/You won't lose anything on this page/);
     await signIn('password');
-    await waitFor(() => expect(screen.queryByText('You are signed out.')).toBeNull());
+    await waitFor(() => expect(screen.queryByText("You're signed out.")).toBeNull());
     expect(screen.getByLabelText('Filter agents')).toBe(filter);
     expect(filter.value).toBe('half a wo');
     await screen.findByText('Live');
@@ -96,7 +96,7 @@ describe('the application', () => {
     fireEvent.click(await screen.findByRole('button', { name: 'Stop all changes…' }));
     fireEvent.change(screen.getByLabelText(/^Reason/), { target: { value: 'incident 7' } });
     fireEvent.click(screen.getByRole('button', { name: 'Stop all changes' }));
-    await screen.findByText('All changes are stopped');
+    await screen.findByText('All changes were stopped');
     expect(screen.getByText(/by admin: incident 7/)).toBeDefined();
     fireEvent.click(screen.getByRole('link', { name: /^Fleets/ }));
     await screen.findByRole('heading', { level: 1, name: 'Fleets' });

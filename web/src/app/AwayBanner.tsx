@@ -20,7 +20,8 @@ function Away({ since }: { since: number }) {
     <div className={styles.banner} role="status">
       <Icon name="offline" />
       <span>
-        <strong>Can't reach the server since {clockText(since, zone)}.</strong> Showing older data.
+        <strong>Can't reach the server.</strong> Connection lost at {clockText(since, zone)}.
+        Showing older data.
       </span>
     </div>
   );

@@ -21,13 +21,13 @@ export function FreshnessPill({ state }: { state: LiveState }) {
   const [tone, text, hint] = ((): [string, string, string] => {
     switch (state.phase) {
       case 'live':
-        return ['ok', 'Live', 'Changes appear by themselves'];
+        return ['ok', 'Live', 'This page updates automatically'];
       case 'connecting':
         return ['progressing', 'Connecting', 'Connecting to the server'];
       case 'paused':
         return ['unknown', 'Paused', 'Updates pause while the tab is hidden'];
       case 'signedOut':
-        return ['failed', 'Signed out', 'Nothing is read any more'];
+        return ['failed', 'Signed out', 'This page is no longer updating'];
       case 'reconnecting':
         return age < STALE_MILLIS
           ? [
@@ -35,7 +35,11 @@ export function FreshnessPill({ state }: { state: LiveState }) {
               `Reconnecting ${durationText(age)}`,
               'The connection to the server was lost',
             ]
-          : ['attention', `Stale since ${clockText(state.since, zone)}`, 'The server is away'];
+          : [
+              'attention',
+              `Stale since ${clockText(state.since, zone)}`,
+              'The server is unreachable',
+            ];
     }
   })();
   return (

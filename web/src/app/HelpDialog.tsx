@@ -6,7 +6,7 @@ import styles from './HelpDialog.module.css';
 import { PAGES } from './navigation';
 
 const KEYS: readonly (readonly [keys: readonly string[], meaning: string])[] = [
-  [['/'], 'Go to the filter of the page'],
+  [['/'], 'Focus the filter'],
   ...PAGES.map((page) => [['g', page.key], `Go to ${page.label}`] as const),
   [['j'], 'Next row'],
   [['k'], 'Previous row'],

@@ -9,7 +9,7 @@ export function NotFoundPage() {
       <PageHeader title="Page not found" />
       <EmptyState
         icon="search"
-        title="There is nothing at this address"
+        title="This page doesn't exist"
         action={<Link to="/">Go to the overview</Link>}
       >
         <code>{pathname}</code>

@@ -16,9 +16,9 @@ export function ReadOnlyBanner() {
     <div className={styles.banner} role="status">
       <Icon name="pause" />
       <span>
-        <strong>All changes are stopped</strong> since <Time at={state.since} /> by{' '}
+        <strong>All changes were stopped</strong> <Time at={state.since} /> by{' '}
         {state.byName ?? state.by}: {state.reason}
-        {allow.isError && ' — the server did not take the call, try again'}
+        {allow.isError && ' (the request failed, try again)'}
       </span>
       {permitted && (
         <Button pending={allow.isPending} onClick={() => allow.mutate({ enabled: false })}>

@@ -55,13 +55,12 @@ export function SignInAgain() {
       <div className={styles.banner} role="alert">
         <Icon name="lock" />
         <span>
-          <strong>You are signed out.</strong> What you see is from {clockText(since, zone)} and
-          does not change any more.
+          <strong>You're signed out.</strong> Showing data as of {clockText(since, zone)}.
         </span>
         <Button onClick={() => setOpen(true)}>Sign in again</Button>
       </div>
       <Dialog title="Sign in again" open={open} onClose={() => setOpen(false)}>
-        <p>Your session has ended. Nothing on this page is lost.</p>
+        <p>Your session has expired. You won't lose anything on this page.</p>
         <SignIn back="/signed-in" newTab onSignedIn={goOn} />
       </Dialog>
     </>

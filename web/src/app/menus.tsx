@@ -43,7 +43,7 @@ export function DisplayMenu({ onHelp }: { onHelp: () => void }) {
             onChange={(value) => setPreference('density', value)}
           />
           <Choice
-            legend="Times"
+            legend="Time zone"
             value={zone}
             options={[
               { value: 'local', label: 'Local' },

@@ -31,7 +31,7 @@ const TEXTS: Record<Name, Texts> = {
     question: {
       title: 'Restart the collector?',
       explanation:
-        'It stops and starts again with the configuration it has. Data may be lost while it is down.',
+        "The collector restarts with its current configuration. Data may be lost while it's down.",
     },
   },
   resync: { button: 'Resync', done: 'full report requested' },
@@ -41,17 +41,17 @@ const TEXTS: Record<Name, Texts> = {
     question: {
       title: 'Let this agent enroll with another token?',
       explanation:
-        'An agent may only use the token it first enrolled with. After this, the next connection with its instance id is accepted with any valid token.',
+        'An agent is tied to the token it enrolled with. This lets the next connection with its instance ID use any valid token.',
     },
     rare: true,
   },
   delete: {
     button: 'Delete',
-    done: 'the agent is deleted',
+    done: 'agent deleted',
     question: {
       title: 'Delete this agent?',
       explanation:
-        "It goes with its events. Do this for a host that doesn't come back: one that does is a new agent.",
+        'This also deletes its events. If the host reconnects, it shows up as a new agent.',
     },
     rare: true,
   },

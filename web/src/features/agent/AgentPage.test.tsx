@@ -28,7 +28,7 @@ describe('the page of an agent', () => {
     show(await startApi(), 'gw-fra-003');
     await screen.findByRole('heading', { level: 1, name: 'gw-fra-003' });
     expect(screen.getByText(/^Configuration failed: 'exporters'/)).toBeDefined();
-    expect(screen.getByText(/is not offered again/)).toBeDefined();
+    expect(screen.getByText(/won't be offered again/)).toBeDefined();
   });
 
   it('shows attributes with their source and links to agents that share them', async () => {
@@ -57,12 +57,12 @@ describe('the page of an agent', () => {
     const agent = api.state.agents.get(idOf(api, 'edge-ber-001'));
     if (!agent) throw new Error('no agent');
     const first = show(api, 'edge-ber-001', '?tab=config');
-    await screen.findByText(/^Runs what was offered: every value/);
+    await screen.findByText(/^Running as offered: all/);
     first.unmount();
     Object.assign(agent.detail.proof, { result: 'left_out', leftOut: ['exporters.e.k'] });
     const second = show(api, 'edge-ber-001', '?tab=config');
-    await screen.findByText(/^Every reported value is as offered/);
-    expect(screen.getByText(/1 value of the offer is not in the report/)).toBeDefined();
+    await screen.findByText(/^All reported values match the offer/);
+    expect(screen.getByText(/1 offered value is missing from the report/)).toBeDefined();
     second.unmount();
     agent.detail.proof.result = 'unknown';
     agent.detail.agent.remoteConfig.status = 'applying';
@@ -82,14 +82,14 @@ describe('the page of an agent', () => {
     };
     show(api, 'edge-ber-001');
     await screen.findByText('Quarantined');
-    expect(screen.getByText(/share the storage folder of their supervisor/)).toBeDefined();
+    expect(screen.getByText(/share the supervisor's storage directory/)).toBeDefined();
   });
 
   it('shows only differences, and what the collector adds on demand', async () => {
     show(await startApi(), 'edge-ber-001', '?tab=config&view=diff');
-    await screen.findByText('No difference');
-    fireEvent.click(screen.getByRole('checkbox', { name: /lines that the collector adds/ }));
-    expect(screen.queryByText('No difference')).toBeNull();
+    await screen.findByText('No differences');
+    fireEvent.click(screen.getByRole('checkbox', { name: /lines added by the collector/ }));
+    expect(screen.queryByText('No differences')).toBeNull();
     expect(screen.getAllByText(/added by the collector/).length).toBeGreaterThan(10);
   });
 
@@ -103,15 +103,15 @@ describe('the page of an agent', () => {
   it('names the source of each value of the configuration', async () => {
     show(await startApi(), 'edge-ber-001', '?tab=config&view=sources');
     const row = await screen.findByRole('row', { name: /processors::batch::timeout/ });
-    expect(within(row).getByText(/edge-agent, replaces base/)).toBeDefined();
+    expect(within(row).getByText(/edge-agent, overrides base/)).toBeDefined();
     expect(within(row).getByText(/from inventory, inventory\/sites\.yaml:20/)).toBeDefined();
-    expect(screen.getByText(/settings are not checked: receiver filelog/)).toBeDefined();
+    expect(screen.getByText(/Settings not validated .*: receiver filelog/)).toBeDefined();
     expect(screen.getByRole('link', { name: 'Try other values' }).getAttribute('href')).toMatch(
       /^\/blueprints\/edge-agent\?agent=[0-9a-f-]{36}$/,
     );
     fireEvent.change(screen.getByLabelText('Filter values'), { target: { value: 'site' } });
     expect(screen.queryByRole('row', { name: /processors::batch/ })).toBeNull();
-    expect(screen.getByText('from the attribute site.name')).toBeDefined();
+    expect(screen.getByText('from attribute site.name')).toBeDefined();
   });
 
   it('says why nothing is rendered', async () => {
@@ -126,7 +126,7 @@ describe('the page of an agent', () => {
     delete agent.detail.agent.effectiveConfigHash;
     agent.detail.capabilityNames = ['ReportsStatus'];
     show(api, 'edge-ber-001', '?tab=config');
-    await screen.findByText(/lacks the capability ReportsEffectiveConfig/);
+    await screen.findByText(/doesn't have the ReportsEffectiveConfig capability/);
   });
 
   it('says why nothing is assigned', async () => {

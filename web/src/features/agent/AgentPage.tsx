@@ -40,7 +40,7 @@ export default function AgentPage() {
           <PageHeader title="Agent not found" />
           <EmptyState
             icon="search"
-            title="There is no agent with this id"
+            title="No agent has this ID"
             action={<Link to="/agents">All agents</Link>}
           >
             It may have been removed. <code>{id}</code>
@@ -99,7 +99,7 @@ function Agent({ agent }: { agent: AgentDetail }) {
               </span>
             )}
             <span className={styles.id}>
-              id <Hash value={summary.id} what="agent id" end />
+              ID <Hash value={summary.id} what="agent ID" end />
             </span>
           </>
         }
@@ -107,7 +107,7 @@ function Agent({ agent }: { agent: AgentDetail }) {
       />
       <CauseLine agent={agent} />
       <Tabs
-        label="Views of the agent"
+        label="Agent views"
         current={tab}
         tabs={[
           { id: 'summary', label: 'Summary', to: base },
@@ -119,7 +119,7 @@ function Agent({ agent }: { agent: AgentDetail }) {
             to: `${base}?tab=components`,
             count: count > 0 ? count : undefined,
           },
-          { id: 'history', label: 'Who did what', to: `${base}?tab=history` },
+          { id: 'history', label: 'History', to: `${base}?tab=history` },
         ]}
       />
       <ErrorBoundary key={tab}>

@@ -60,7 +60,7 @@ export function AttributesPanel({ agent }: { agent: AgentDetail }) {
       {all.length === 0 ? (
         <EmptyState icon="file" title="The agent hasn't reported its attributes" />
       ) : (
-        <ScrollArea label="Attributes of the agent">
+        <ScrollArea label="Agent attributes">
           <table className={table.table}>
             <thead>
               <tr>

@@ -18,15 +18,15 @@ export function causeOf(agent: AgentDetail): Cause {
       tone: 'failed',
       text: text(remoteConfig.errorMessage ?? 'The agent rejected the configuration'),
       since: remoteConfig.updatedAt,
-      next: 'It is not offered again. Fix it in Git; the next revision is offered automatically.',
+      next: "It won't be offered again. Fix it in Git; the next revision is offered automatically.",
     };
   }
   if (agent.identityConflict?.quarantined) {
     return {
       tone: 'attention',
-      text: text('Quarantined: another machine uses its instance id'),
+      text: text('Quarantined: another host is using its instance ID'),
       since: agent.identityConflict.at,
-      next: 'Machines made from one image share the storage folder of their supervisor. Empty it on the copy; if this agent got a new token, re-enroll it.',
+      next: "Hosts cloned from the same image share the supervisor's storage directory. Clear it on the clone. If this agent has a new token, re-enroll it.",
     };
   }
   if (assignment.error) {
@@ -45,25 +45,25 @@ export function causeOf(agent: AgentDetail): Cause {
       tone: 'offline',
       text: text('Offline'),
       since: connection.disconnectedAt ?? connection.lastSeenAt,
-      next: 'Everything below is what it reported last.',
+      next: 'Everything below is from its last report.',
     };
   }
   if (summary.state === 'no_fleet') {
     return {
       tone: 'attention',
       text: text('Matches no fleet'),
-      ...(summary.health === 'unhealthy' && { next: 'It is unhealthy too: see “Health”.' }),
+      ...(summary.health === 'unhealthy' && { next: "It's also unhealthy: see “Health”." }),
     };
   }
   if (summary.health === 'unhealthy') {
-    return { tone: 'failed', text: text('Unhealthy, without a reason'), since: health?.updatedAt };
+    return { tone: 'failed', text: text('Unhealthy, no reason given'), since: health?.updatedAt };
   }
   if (summary.state === 'update_failed') {
     return {
       tone: 'failed',
       text: text('The update failed'),
       since: agent.update?.changedAt,
-      next: 'The collector runs the version it had before. See “Updater” for the steps.',
+      next: 'The collector is still on its previous version. See “Updater” for details.',
     };
   }
   if (proof.result === 'differs') {
@@ -71,13 +71,13 @@ export function causeOf(agent: AgentDetail): Cause {
       tone: 'attention',
       text: text('The running configuration differs from the offer'),
       since: agent.agent.effectiveConfigUpdatedAt,
-      next: 'See “Configuration” for the differences. A local file of the supervisor may override the remote configuration.',
+      next: 'See “Configuration” for the differences. A local supervisor file may be overriding the remote configuration.',
     };
   }
   if (configSync === 'drift') {
     return {
       tone: 'waiting',
-      text: text('A new configuration waits for its rollout'),
+      text: text('A new configuration is waiting to roll out'),
       since: assignment.assignedAt,
     };
   }
@@ -96,7 +96,7 @@ export function causeOf(agent: AgentDetail): Cause {
       since: remoteConfig.updatedAt,
     };
   }
-  return { tone: 'unknown', text: 'Connected; Git manages nothing for this agent' };
+  return { tone: 'unknown', text: 'Connected, but not managed in Git' };
 }
 
 export function CauseLine({ agent }: { agent: AgentDetail }) {

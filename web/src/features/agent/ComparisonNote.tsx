@@ -51,8 +51,8 @@ export function ProofNote({
       {leftOut.length > 0 && (
         <details className={styles.added}>
           <summary>
-            {plural(leftOut.length, 'value')} of the offer {leftOut.length === 1 ? 'is' : 'are'} not
-            in the report. Collectors leave some settings out, so this alone is no difference.
+            {plural(leftOut.length, 'offered value')} {leftOut.length === 1 ? 'is' : 'are'} missing
+            from the report. Collectors omit some settings, so this doesn't count as a difference.
           </summary>
           <ul className={styles.paths}>
             {leftOut.map((path) => (
@@ -65,17 +65,16 @@ export function ProofNote({
       )}
       {unreported > 0 && (
         <p className={styles.added}>
-          {plural(unreported, 'value')} of the offer {unreported === 1 ? 'is' : 'are'} marked with a
-          minus: collectors use such settings, as the scrapers of <code>hostmetrics</code>, without
-          reporting them. They are no difference.
+          {plural(unreported, 'offered value')} {unreported === 1 ? 'is' : 'are'} marked with a
+          minus. Collectors never report some settings, such as <code>hostmetrics</code> scrapers,
+          so these don't count as differences.
         </p>
       )}
       {result !== 'unknown' && added > 0 && (
         <p className={styles.added}>
-          The collector reports {plural(added, 'more value')}: defaults that it filled in, the
-          extension <code>opamp</code> and the telemetry settings of its supervisor. They are marked
-          with a dot and are no difference. <code>[REDACTED:…]</code> stands for a value that the
-          server hides.
+          The collector reports {plural(added, 'more value')}: its defaults, the <code>opamp</code>{' '}
+          extension and the supervisor's telemetry settings. These are marked with a dot and don't
+          count as differences. <code>[REDACTED:…]</code> marks a value hidden by the server.
         </p>
       )}
     </Note>
@@ -87,10 +86,10 @@ function proofText({ agent, proof }: AgentDetail, unreported: number): string {
   switch (proof.result) {
     case 'verified':
       return unreported > 0
-        ? 'Runs what was offered: every value that collectors report is in the report.'
-        : 'Runs what was offered: every value of the offer is in the report.';
+        ? 'Running as offered: all reportable values match.'
+        : 'Running as offered: all values match.';
     case 'left_out':
-      return 'Every reported value is as offered.';
+      return 'All reported values match the offer.';
     case 'differs': {
       const count = proof.differences.length;
       return `${plural(count, 'value')} ${count === 1 ? 'differs' : 'differ'} from the offer.`;

@@ -28,10 +28,10 @@ export function ComponentsPanel({ agent }: { agent: AgentDetail }) {
   if (!agent.agent.availableComponentsHash) {
     return (
       <Panel title="Components">
-        <EmptyState icon="plug" title="The components are not known">
+        <EmptyState icon="plug" title="Components unknown">
           {agent.capabilityNames.includes('ReportsAvailableComponents')
             ? "The agent hasn't reported its components yet."
-            : 'The agent lacks the capability ReportsAvailableComponents.'}
+            : "The agent doesn't have the ReportsAvailableComponents capability."}
         </EmptyState>
       </Panel>
     );

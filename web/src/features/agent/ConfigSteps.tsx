@@ -18,7 +18,7 @@ export function ConfigSteps({ agent }: { agent: AgentDetail }) {
   if (agent.configSync === 'none' && !assignment.desiredConfigHash && !effectiveConfigHash) {
     return (
       <Panel title="Configuration">
-        <EmptyState icon="file" title="Nothing is assigned">
+        <EmptyState icon="file" title="No configuration assigned">
           {assignment.error ||
             (kind === 'collector'
               ? 'No fleet in Git matches this agent.'
@@ -69,7 +69,7 @@ function Offered({ assignment }: { assignment: Assignment }) {
   const current = assignment.desiredConfigHash === assignment.assignedConfigHash;
   return (
     <Step tone={current ? 'ok' : 'waiting'} name="Offered" hash={assignment.desiredConfigHash}>
-      {current ? 'the same' : 'an earlier one; the new one waits for its rollout'}
+      {current ? 'same as Git' : 'an earlier one; the new one is waiting to roll out'}
     </Step>
   );
 }
@@ -78,7 +78,7 @@ function Reported({ agent }: { agent: AgentDetail['agent'] }) {
   const { status, lastHash, errorMessage, updatedAt } = agent.remoteConfig;
   const other =
     lastHash !== undefined && lastHash !== agent.assignment.desiredConfigHash
-      ? 'about another configuration'
+      ? 'for a different configuration'
       : '';
   const shared = { name: 'Agent response', hash: lastHash, at: updatedAt };
   switch (status) {
@@ -126,13 +126,13 @@ function effectiveText({ agent, proof }: AgentDetail): string {
   }
   switch (proof.result) {
     case 'verified':
-      return 'every value of the offer is in the report';
+      return 'matches the offer';
     case 'left_out':
-      return 'as offered, as far as it is reported';
+      return 'reported values match the offer';
     case 'differs':
       return 'differs from the offer';
     case 'unknown':
-      return 'as the collector reports it';
+      return 'as reported by the collector';
     default:
       return assertNever(proof.result);
   }

@@ -69,7 +69,7 @@ export default function ConfigTab({ agent }: { agent: AgentDetail }) {
         />
         {planned && view !== 'sources' && (
           <Choice
-            legend="Compare what is offered with"
+            legend="Compare the offer with"
             legendHidden
             value={pair}
             options={[
@@ -225,15 +225,15 @@ function Compared({
 function Missing({ agent, source }: { agent: AgentDetail; source: ConfigSource }) {
   if (source === 'effective') {
     return (
-      <EmptyState icon="file" title="No effective configuration was reported">
+      <EmptyState icon="file" title="No effective configuration reported">
         {agent.capabilityNames.includes('ReportsEffectiveConfig')
           ? "The agent hasn't reported it yet."
-          : 'The agent lacks the capability ReportsEffectiveConfig. In the supervisor it is called reports_effective_config.'}
+          : "The agent doesn't have the ReportsEffectiveConfig capability. Enable reports_effective_config in the supervisor."}
       </EmptyState>
     );
   }
   return (
-    <EmptyState icon="file" title="Nothing was offered">
+    <EmptyState icon="file" title="Nothing offered yet">
       {agent.agent.assignment.error ||
         (agent.agent.kind === 'collector'
           ? 'No fleet in Git matches this agent.'

@@ -14,11 +14,11 @@ import styles from './EventsPanel.module.css';
 export function EventsPanel({ id }: { id: string }) {
   const events = useQuery(agentEventsQuery(id));
   return (
-    <Panel title="Events" note="newest first, at most 100" flush>
+    <Panel title="Events" note="latest 100, newest first" flush>
       <QueryState query={events} what="the events" skeleton={<Skeleton lines={6} />}>
         {(data) =>
           data.items.length === 0 ? (
-            <EmptyState icon="info" title="Nothing happened yet" />
+            <EmptyState icon="info" title="No events yet" />
           ) : (
             <ol>
               {data.items.map((event) => (

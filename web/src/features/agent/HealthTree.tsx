@@ -12,10 +12,10 @@ export function HealthTree({ agent }: { agent: AgentDetail }) {
   if (!health) {
     return (
       <Panel title="Health">
-        <EmptyState icon="heart" title="No health was reported">
+        <EmptyState icon="heart" title="No health reported">
           {agent.capabilityNames.includes('ReportsHealth')
             ? "The agent hasn't reported its health yet."
-            : 'The agent lacks the capability ReportsHealth.'}
+            : "The agent doesn't have the ReportsHealth capability."}
         </EmptyState>
       </Panel>
     );

@@ -18,7 +18,7 @@ export function PackagesPanel({ agent }: { agent: AgentDetail }) {
     <Panel title="Packages" note={all.length} flush>
       {errorMessage && (
         <p className={styles.whole}>
-          <Status status={{ tone: 'failed', word: 'The offer was refused' }} />
+          <Status status={{ tone: 'failed', word: 'The offer was rejected' }} />
           <span className={styles.error}>{errorMessage}</span>
         </p>
       )}
@@ -74,7 +74,7 @@ export function packageStatus({ status, downloadPercent }: AgentPackage): Status
     case 'installed':
       return { tone: 'ok', word: 'Installed' };
     case 'install_pending':
-      return { tone: 'waiting', word: 'Waits to be installed' };
+      return { tone: 'waiting', word: 'Waiting to install' };
     case 'downloading':
       return {
         tone: 'progressing',

@@ -20,7 +20,7 @@ const SHOWN = 300;
 export function SourcesView({ id, hash }: { id: string; hash: string | undefined }) {
   const query = useQuery(agentExplanationQuery(id, hash ?? ''));
   return (
-    <QueryState query={query} what="where values come from" skeleton={<Skeleton lines={9} />}>
+    <QueryState query={query} what="the sources" skeleton={<Skeleton lines={9} />}>
       {(explanation) => <Sources id={id} explanation={explanation} />}
     </QueryState>
   );
@@ -32,7 +32,7 @@ function Sources({ id: agent, explanation }: { id: string; explanation: AgentExp
   if (explanation.reason !== '') {
     return (
       <Panel title="Where values come from">
-        <EmptyState icon="file" title="Nothing is rendered">
+        <EmptyState icon="file" title="Nothing rendered">
           {explanation.reason}
         </EmptyState>
       </Panel>
@@ -48,7 +48,7 @@ function Sources({ id: agent, explanation }: { id: string; explanation: AgentExp
     <>
       {explanation.unchecked.length > 0 && (
         <p className={styles.note}>
-          Not described for this release of the collector, so their settings are not checked:{' '}
+          Settings not validated (no schema for this collector version):{' '}
           {explanation.unchecked.join(', ')}.
         </p>
       )}
@@ -80,7 +80,7 @@ function Sources({ id: agent, explanation }: { id: string; explanation: AgentExp
           />
           <span>
             {plural(found.length, 'value')}
-            {(found.length > SHOWN || explanation.truncated) && `, the first ${SHOWN} are shown`}
+            {(found.length > SHOWN || explanation.truncated) && `, showing the first ${SHOWN}`}
           </span>
         </div>
         <ValueTable values={found.slice(0, SHOWN)} explanation={explanation} />
@@ -107,8 +107,8 @@ function ValueTable({
         <thead>
           <tr>
             <th scope="col">Value</th>
-            <th scope="col">Written in</th>
-            <th scope="col">Made of</th>
+            <th scope="col">Defined in</th>
+            <th scope="col">Inputs</th>
           </tr>
         </thead>
         <tbody>
@@ -122,7 +122,7 @@ function ValueTable({
                 {place(value)}
                 <span className={styles.muted}>
                   {value.layer}
-                  {value.replaced[0] && `, replaces ${value.replaced[0].layer}`}
+                  {value.replaced[0] && `, overrides ${value.replaced[0].layer}`}
                 </span>
               </td>
               <td className={styles.written}>
@@ -149,9 +149,9 @@ function ValueTable({
 
 /** Who gave a parameter its value, in words. */
 function sourceText(parameter: ConfigParameter | undefined): string {
-  if (!parameter?.source) return 'nobody gives it a value';
+  if (!parameter?.source) return 'not set';
   const place = parameter.file ? `, ${parameter.file}:${parameter.line}` : '';
   return parameter.attribute
-    ? `from the attribute ${parameter.attribute}`
+    ? `from attribute ${parameter.attribute}`
     : `from ${parameter.source}${place}`;
 }

@@ -35,7 +35,7 @@ function ConnectionPanel({ agent }: { agent: AgentDetail }) {
       <Facts>
         {online ? (
           <Fact name="Connected">
-            <Time at={connection.connectedAt} absent="time not known" />
+            <Time at={connection.connectedAt} absent="time unknown" />
           </Fact>
         ) : (
           <Fact name="Disconnected">
@@ -53,17 +53,17 @@ function ConnectionPanel({ agent }: { agent: AgentDetail }) {
               ? 'HTTP polling'
               : undefined}
         </Fact>
-        <Fact name="From address">
+        <Fact name="Remote address">
           {connection.remoteAddr && <code>{connection.remoteAddr}</code>}
         </Fact>
         <Fact name={online ? 'Replica' : 'Last replica'}>{connection.replicaId}</Fact>
-        <Fact name="First contact">
+        <Fact name="First seen">
           <Time at={firstSeenAt} />
         </Fact>
         <Fact name="Capabilities">
           {agent.capabilityNames.length > 0 && (
             <details>
-              <summary>{agent.capabilityNames.length} of OpAMP</summary>
+              <summary>{agent.capabilityNames.length} reported</summary>
               <span className={styles.capabilities}>
                 {agent.capabilityNames.map((capability) => (
                   <code key={capability}>{capability}</code>

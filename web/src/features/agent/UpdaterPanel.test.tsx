@@ -51,7 +51,7 @@ describe('the updater of an agent', () => {
     );
     expect(shown.getByText('Rolled back')).toBeDefined();
     expect(shown.getByText('0.161.0 → 0.162.0')).toBeDefined();
-    const steps = within(shown.getByRole('list', { name: 'Steps of the update' }));
+    const steps = within(shown.getByRole('list', { name: 'Update steps' }));
     expect(steps.getAllByRole('listitem')).toHaveLength(3);
     expect(steps.getByText('no answer within 2m0s')).toBeDefined();
   });
@@ -72,14 +72,14 @@ describe('the updater of an agent', () => {
     agent.linkedAgent = rowOf(api, 'edge-ber-001');
     agent.activeUpdater = false;
     const shown = await panel(agent);
-    expect(shown.getByText(/Another updater of this collector is in use/)).toBeDefined();
+    expect(shown.getByText(/Another updater manages this collector/)).toBeDefined();
   });
 
   it('waits for a collector that did not register yet', async () => {
     const api = await startApi();
     const agent = updaterOf(api);
     const first = await panel(agent);
-    expect(first.getByText(/none named yet/)).toBeDefined();
+    expect(first.getByText(/none yet; the updater finds/)).toBeDefined();
   });
 
   it('names the collector that did not register yet', async () => {
@@ -89,7 +89,7 @@ describe('the updater of an agent', () => {
     agent.agent.nonIdentifyingAttributes['dev.myriarch.collector.instance_uid'] = id;
     const shown = await panel(agent);
     expect(shown.getByText(id)).toBeDefined();
-    expect(shown.getByText(/which did not register yet/)).toBeDefined();
+    expect(shown.getByText(/not registered yet/)).toBeDefined();
   });
 
   it('tells a broken host from a failed update', async () => {
@@ -104,8 +104,8 @@ describe('the updater of an agent', () => {
       steps: [],
     };
     const shown = await panel(agent);
-    expect(shown.getByText('Failed, and so did the rollback')).toBeDefined();
-    expect(shown.queryByRole('list', { name: 'Steps of the update' })).toBeNull();
+    expect(shown.getByText('Update and rollback failed')).toBeDefined();
+    expect(shown.queryByRole('list', { name: 'Update steps' })).toBeNull();
   });
 
   it('is no matter of an agent that has none', async () => {

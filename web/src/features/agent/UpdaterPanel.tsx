@@ -27,7 +27,7 @@ export function UpdaterPanel({ agent }: { agent: AgentDetail }) {
           </Fact>
         ) : (
           agent.linkedAgent && (
-            <Fact name="Looked after by">
+            <Fact name="Managed by">
               <Partner partner={agent.linkedAgent} />
             </Fact>
           )
@@ -48,7 +48,7 @@ function Collector({ agent }: { agent: AgentDetail }) {
         <Partner partner={agent.linkedAgent} />
         {!agent.activeUpdater && (
           <p className={styles.note}>
-            Another updater of this collector is in use; this one is offered nothing for it.
+            Another updater manages this collector, so this one gets no updates for it.
           </p>
         )}
       </>
@@ -66,10 +66,10 @@ function Collector({ agent }: { agent: AgentDetail }) {
   }
   return named ? (
     <>
-      <code>{named}</code>, which did not register yet
+      <code>{named}</code> (not registered yet)
     </>
   ) : (
-    'none named yet; an updater learns it after the first start of the supervisor'
+    'none yet; the updater finds its collector once the supervisor has started'
   );
 }
 
@@ -89,7 +89,7 @@ function Outcome({ attempt }: { attempt: Attempt }) {
       <span className={styles.partner}>
         <Status status={phaseStatus(attempt)} />
         <span>
-          {attempt.from || '(nothing)'} → {attempt.version || '(version not told)'}
+          {attempt.from || '(nothing)'} → {attempt.version || '(version not reported)'}
         </span>
         {attempt.startedAt && <Time at={attempt.startedAt} />}
       </span>
@@ -110,7 +110,7 @@ function phaseStatus({ phase, broken }: Attempt): StatusWord {
     case 'succeeded':
       return { tone: 'ok', word: 'Succeeded' };
     case 'failed':
-      return { tone: 'failed', word: broken ? 'Failed, and so did the rollback' : 'Failed' };
+      return { tone: 'failed', word: broken ? 'Update and rollback failed' : 'Failed' };
     case 'rolled_back':
       return { tone: 'failed', word: 'Rolled back' };
     default:
@@ -145,7 +145,7 @@ function stepStatus(state: Step['state']): StatusWord {
 function Steps({ attempt }: { attempt: Attempt }) {
   if (attempt.steps.length === 0) return null;
   return (
-    <ol className={styles.steps} aria-label="Steps of the update">
+    <ol className={styles.steps} aria-label="Update steps">
       {attempt.steps.map((step) => {
         const status = stepStatus(step.state);
         const at = step.changedAt ?? step.startedAt;

@@ -11,9 +11,9 @@ export function disconnectText(
     case 'network':
       return 'connection lost';
     case 'replica_stopped':
-      return 'its server replica was stopped';
+      return 'its server replica shut down';
     case 'replica_lost':
-      return 'its server replica was lost';
+      return 'its server replica went down';
     default:
       return assertNever(cause);
   }

@@ -22,7 +22,7 @@ export function AgentCards({ agents, sort, onSort }: AgentListProps) {
   return (
     <>
       <div className={styles.order}>
-        <label htmlFor={id}>Order by</label>
+        <label htmlFor={id}>Sort by</label>
         <select id={id} value={sort} onChange={(event) => onSort(event.target.value)}>
           {!known && <option value={sort}>{sort}</option>}
           {ORDERS.map((order) => (

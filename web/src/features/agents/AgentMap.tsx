@@ -32,7 +32,7 @@ function Fields({ map }: { map: AgentHeatmap }) {
       title="Map"
       note={
         shown < map.total
-          ? `the ${countText(shown)} worst of ${countText(map.total)} agents`
+          ? `worst ${countText(shown)} of ${countText(map.total)} agents`
           : plural(shown, 'agent')
       }
     >

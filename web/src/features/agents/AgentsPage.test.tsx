@@ -96,7 +96,7 @@ describe('the page of the agents', () => {
   it('says that the filter hides everything, and clears it', async () => {
     await startApi();
     renderPage(<AgentsPage />, '/agents?q=nothing&sort=version');
-    await screen.findByText('No agent matches the filter');
+    await screen.findByText('No agents match the filter');
     fireEvent.click(screen.getByRole('button', { name: 'Clear the filter' }));
     expect(currentAddress()).toBe('/agents?sort=version');
     await screen.findByText('1–50 of 134');
@@ -139,7 +139,7 @@ describe('the page of the agents', () => {
   it('says that nothing exists, with the way to the first agent', async () => {
     await startApi({ scenario: 'fresh' });
     renderPage(<AgentsPage />, '/agents');
-    await screen.findByText('No agent yet');
+    await screen.findByText('No agents yet');
     expect(screen.getByRole('link', { name: 'Add the first host' }).getAttribute('href')).toBe(
       '/install',
     );
@@ -170,7 +170,7 @@ describe('the page of the agents', () => {
     const api = await startApi();
     api.override('/agents', { status: 403 });
     renderPage(<AgentsPage />, '/agents');
-    await screen.findByText('You may not see the agents');
+    await screen.findByText("You don't have access to the agents");
   });
 
   it('is busy while it loads', async () => {
@@ -178,7 +178,7 @@ describe('the page of the agents', () => {
     api.override('/agents', 'never');
     renderPage(<AgentsPage />, '/agents');
     expect(screen.getByText('Loading the agents')).toBeDefined();
-    expect(screen.queryByText('No agent yet')).toBeNull();
+    expect(screen.queryByText('No agents yet')).toBeNull();
   });
 
   it('shows cards and a dialog with the filters on a phone', async () => {

@@ -23,7 +23,7 @@ export function NoAgents({
           <Button onClick={() => onChange({ ...filter, page: 1 })}>Go to the first page</Button>
         }
       >
-        The list became shorter: {countText(total)} agents match.
+        The list has shrunk to {countText(total)}.
       </EmptyState>
     );
   }
@@ -31,17 +31,17 @@ export function NoAgents({
     return (
       <EmptyState
         icon="filter"
-        title="No agent matches the filter"
+        title="No agents match the filter"
         action={<Button onClick={() => onChange(withoutFilters(filter))}>Clear the filter</Button>}
       >
-        The list shows agents that match all of the filters above.
+        An agent has to match every filter above.
       </EmptyState>
     );
   }
   return (
     <EmptyState
       icon="plug"
-      title="No agent yet"
+      title="No agents yet"
       action={<Link to="/install">Add the first host</Link>}
     >
       A collector appears here as soon as its supervisor connects to this server.

@@ -129,7 +129,7 @@ function SaveDialog({ filter, onClose }: { filter: AgentFilter; onClose: () => v
             checked={shared}
             onChange={(event) => setShared(event.target.checked)}
           />
-          Share it with everybody
+          Share with everyone
         </label>
       )}
     </FormDialog>

@@ -11,7 +11,7 @@ describe('artifacts', () => {
   it('says of each how far it is and why it failed', async () => {
     await startApi();
     renderPage(<ArtifactsPage />, '/artifacts');
-    const panel = await screen.findByRole('region', { name: 'Files of releases' });
+    const panel = await screen.findByRole('region', { name: 'Release files' });
     const rows = await within(panel).findAllByRole('listitem');
     expect(rows.map((row) => row.textContent)).toEqual([
       expect.stringContaining('Ready'),
@@ -24,15 +24,15 @@ describe('artifacts', () => {
   it('says what the relays of sites have and spared', async () => {
     await startApi();
     renderPage(<ArtifactsPage />, '/artifacts');
-    const panel = await screen.findByRole('region', { name: 'Relays of sites' });
+    const panel = await screen.findByRole('region', { name: 'Site relays' });
     within(panel).getByText('2.1 GB saved');
     expect(
       within(panel)
         .getAllByRole('listitem')
         .map((row) => row.textContent),
     ).toEqual([
-      expect.stringMatching(/store-0042.*Ready.*holds 0\.162\.0.*2\.2 GB served, 117 MB loaded/),
-      expect.stringMatching(/store-0043.*Offline.*holds nothing yet/),
+      expect.stringMatching(/store-0042.*Ready.*cached: 0\.162\.0.*2\.2 GB served, 117 MB downloaded/),
+      expect.stringMatching(/store-0043.*Offline.*nothing cached yet/),
     ]);
   });
 

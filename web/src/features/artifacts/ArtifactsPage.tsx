@@ -49,13 +49,12 @@ export default function ArtifactsPage() {
       />
       <ReleaseTabs current="artifacts" />
       <div className={styles.stack}>
-        <Panel title="Files of releases" flush>
+        <Panel title="Release files" flush>
           <QueryState query={artifacts} what="the artifacts" skeleton={<Skeleton lines={5} />}>
             {({ items }) =>
               items.length === 0 ? (
-                <EmptyState icon="releases" title="Nothing was fetched yet">
-                  The server fetches a version when a fleet with the executor “updater” is to have
-                  it.
+                <EmptyState icon="releases" title="Nothing fetched yet">
+                  The server fetches a version when a fleet that uses the updater needs it.
                 </EmptyState>
               ) : (
                 <ul className={styles.rows}>
@@ -96,7 +95,7 @@ function Row({ artifact, refused }: { artifact: Artifact; refused: string | unde
         <Status
           status={
             artifact.status === 'ready' && artifact.error
-              ? { tone: 'attention', word: 'Ready, but lost by a replica' }
+              ? { tone: 'attention', word: 'Ready, but missing on a replica' }
               : word
           }
         />

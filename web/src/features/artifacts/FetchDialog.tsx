@@ -35,7 +35,7 @@ export function FetchDialog({ onClose }: { onClose: () => void }) {
       onSubmit={() => fetching.mutate()}
       run={fetching}
     >
-      <label htmlFor={distributionField}>What</label>
+      <label htmlFor={distributionField}>Distribution</label>
       <select
         id={distributionField}
         value={distribution}
@@ -52,7 +52,7 @@ export function FetchDialog({ onClose }: { onClose: () => void }) {
         value={version}
         onChange={(event) => setVersion(event.target.value)}
       />
-      <label htmlFor={platformsField}>Platforms, if not those of the fleets</label>
+      <label htmlFor={platformsField}>Platforms (default: those your fleets use)</label>
       <input
         id={platformsField}
         placeholder="linux/amd64, windows/amd64"

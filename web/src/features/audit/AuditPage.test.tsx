@@ -23,7 +23,7 @@ describe('the audit log', () => {
   it('keeps the filter in the address and in the files', async () => {
     const api = await startApi();
     renderPage(<AuditPage />, '/audit');
-    fireEvent.change(await screen.findByLabelText('Who'), { target: { value: 'dora' } });
+    fireEvent.change(await screen.findByLabelText('Actor'), { target: { value: 'dora' } });
     fireEvent.submit(screen.getByRole('form', { name: 'Filter the audit log' }));
     await screen.findByText('1 entry');
     expect(currentAddress()).toBe('/audit?actor=dora');
@@ -46,7 +46,7 @@ describe('the audit log', () => {
   it('is not for everybody', async () => {
     const api = await startApi({ user: 'viewer' });
     renderPage(<AuditPage />, '/audit');
-    await screen.findByText('You may not see the audit log');
+    await screen.findByText("You don't have access to the audit log");
     expect(api.requests).not.toContain('GET /audit');
   });
 

@@ -27,7 +27,7 @@ export default function AuditPage() {
   const reads = useCan('audit:read');
   return (
     <>
-      <PageHeader title="Audit log" note="every change, and everything that was refused" />
+      <PageHeader title="Audit log" note="every change and every denied attempt" />
       {reads ? <Log /> : <NotPermitted what="the audit log" />}
     </>
   );
@@ -67,7 +67,7 @@ function Log() {
           >
             {newest > 0 && <News filter={filter} newest={newest} onShow={() => change(filter)} />}
             {items.length === 0 ? (
-              <EmptyState icon="search" title="No entry fits these filters" />
+              <EmptyState icon="search" title="No entries match these filters" />
             ) : (
               <AuditList events={items} />
             )}

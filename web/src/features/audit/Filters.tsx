@@ -21,7 +21,7 @@ export function Filters({
   return (
     <form className={styles.filters} onSubmit={submit} aria-label="Filter the audit log">
       <label>
-        Who
+        Actor
         <input
           data-filter
           type="search"
@@ -37,7 +37,7 @@ export function Filters({
         />
       </label>
       <label>
-        What
+        Action
         <select
           value={filter.action}
           onChange={(event) => onChange({ ...filter, action: event.target.value })}
@@ -60,9 +60,9 @@ export function Filters({
             onChange({ ...filter, result: event.target.value as AuditFilter['result'] })
           }
         >
-          <option value="">Done or refused</option>
-          <option value="success">Done</option>
-          <option value="failure">Refused</option>
+          <option value="">Any</option>
+          <option value="success">Succeeded</option>
+          <option value="failure">Denied or failed</option>
         </select>
       </label>
       <label>
@@ -74,7 +74,7 @@ export function Filters({
         />
       </label>
       <label>
-        Until
+        To
         <input
           type="date"
           value={filter.to}

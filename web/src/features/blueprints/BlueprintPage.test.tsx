@@ -26,11 +26,11 @@ describe('blueprints', () => {
     fireEvent.change(screen.getByLabelText(/^Attributes/), {
       target: { value: 'os.type=linux\nenv: staging' },
     });
-    fireEvent.change(screen.getByLabelText('Parameters to try'), {
+    fireEvent.change(screen.getByLabelText('Parameter overrides'), {
       target: { value: 'memoryLimitPercent=25' },
     });
     fireEvent.click(screen.getByRole('button', { name: 'Show the configuration' }));
-    await screen.findByText(/made of base → edge-agent/);
+    await screen.findByText(/built from base → edge-agent/);
     await waitFor(() =>
       expect(api.bodies).toContainEqual({
         attributes: { 'os.type': 'linux', env: 'staging' },
@@ -46,7 +46,7 @@ describe('blueprints', () => {
     const agentId = '019c1400-0000-7000-8000-000000000001';
     renderPage(<BlueprintPage />, `/blueprints/edge-agent?agent=${agentId}`, '/blueprints/:name');
     fireEvent.click(await screen.findByRole('button', { name: 'Show the configuration' }));
-    await screen.findByText(/made of base → edge-agent/);
+    await screen.findByText(/built from base → edge-agent/);
     expect(api.bodies).toContainEqual({ agentId, parameters: {} });
   });
 

@@ -32,7 +32,7 @@ export default function BlueprintPage() {
       {gone ? (
         <EmptyState
           icon="search"
-          title="The applied revision has no blueprint of this name"
+          title="The applied revision has no blueprint with this name"
           action={<Link to="/blueprints">All blueprints</Link>}
         />
       ) : (
@@ -50,7 +50,7 @@ function BlueprintView({ detail }: { detail: BlueprintDetail }) {
       {detail.issues.length > 0 && (
         <Panel
           title="Issues"
-          note="in the newest revision"
+          note="in the latest revision"
           className={styles.wide}
           actions={<Link to="/gitops">All issues</Link>}
         >
@@ -70,7 +70,7 @@ function Chain({ detail }: { detail: BlueprintDetail }) {
   const template = useQuery(gitopsStatusQuery).data?.fileUrl;
   const own = detail.blueprint.name;
   return (
-    <Panel title="Layers" note="a later one wins">
+    <Panel title="Layers" note="later layers win">
       <ol className={styles.layers}>
         {detail.chain.map((layer) => (
           <li key={layer.name} className={styles.layer} data-own={layer.name === own}>
@@ -120,7 +120,7 @@ function Users({ detail }: { detail: BlueprintDetail }) {
         </Fact>
         <Fact name="Blueprints">
           {blueprint.extendedBy.length === 0 ? (
-            'none builds on it'
+            'none'
           ) : (
             <NameLinks of="blueprints" names={blueprint.extendedBy} />
           )}

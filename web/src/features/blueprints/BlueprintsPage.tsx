@@ -32,10 +32,10 @@ export default function BlueprintsPage() {
           items.length === 0 ? (
             <EmptyState
               icon="file"
-              title="There is no blueprint yet"
-              action={<Link to="/gitops">The repository</Link>}
+              title="No blueprints yet"
+              action={<Link to="/gitops">Open GitOps</Link>}
             >
-              A blueprint in Git says what the collectors of a fleet do.
+              A blueprint in Git defines the configuration for a fleet's collectors.
             </EmptyState>
           ) : (
             <Panel title="All blueprints" note="by name" flush>
@@ -58,7 +58,7 @@ function Table({ blueprints }: { blueprints: readonly Blueprint[] }) {
         <thead>
           <tr>
             <th scope="col">Blueprint</th>
-            <th scope="col">Builds on</th>
+            <th scope="col">Extends</th>
             <th scope="col">Fleets</th>
             <th scope="col" className={table.number}>
               Fragments
@@ -86,7 +86,7 @@ function Table({ blueprints }: { blueprints: readonly Blueprint[] }) {
                 {each.usedBy.length > 0 ? (
                   <NameLinks of="fleets" names={each.usedBy} />
                 ) : (
-                  <span className={styles.muted}>none itself</span>
+                  <span className={styles.muted}>none directly</span>
                 )}
               </td>
               <td className={table.number}>{each.fragments}</td>
@@ -116,8 +116,8 @@ function Cards({ blueprints }: { blueprints: readonly Blueprint[] }) {
           </Link>
           {each.description && <p>{each.description}</p>}
           <p>
-            {each.parent && `builds on ${each.parent} · `}
-            {each.usedBy.length > 0 ? `for ${listText(each.usedBy)}` : 'no fleet itself'}
+            {each.parent && `extends ${each.parent} · `}
+            {each.usedBy.length > 0 ? `for ${listText(each.usedBy)}` : 'not used directly'}
           </p>
         </li>
       ))}

@@ -26,9 +26,9 @@ export function ParametersPanel({
           <thead>
             <tr>
               <th scope="col">Parameter</th>
-              <th scope="col">Takes</th>
+              <th scope="col">Accepts</th>
               <th scope="col">Default</th>
-              <th scope="col">From the attribute</th>
+              <th scope="col">From attribute</th>
               <th scope="col">Declared by</th>
             </tr>
           </thead>

@@ -46,7 +46,7 @@ export function PreviewPanel({ detail }: { detail: BlueprintDetail }) {
   const agentId = ID.test(host) ? host : offered.find((each) => each.hostname === host)?.id;
   const unknown = host !== '' && agentId === undefined;
   return (
-    <Panel title="Preview" note="nothing is stored" className={styles.wide}>
+    <Panel title="Preview" note="nothing is saved" className={styles.wide}>
       <form
         className={form.form}
         onSubmit={(event) => {
@@ -67,7 +67,7 @@ export function PreviewPanel({ detail }: { detail: BlueprintDetail }) {
             value={host}
             autoComplete="off"
             spellCheck={false}
-            placeholder="Host name or id"
+            placeholder="Hostname or ID"
             aria-describedby={`${id}hint`}
             onChange={(event) => setHost(event.target.value.trim())}
           />
@@ -78,12 +78,12 @@ export function PreviewPanel({ detail }: { detail: BlueprintDetail }) {
           </datalist>
           <span id={`${id}hint`} className={form.hint}>
             {unknown
-              ? 'No collector of these fleets has this host name'
-              : 'Leave it empty for a host that does not exist yet'}
+              ? 'No collector in these fleets has this hostname'
+              : 'Leave empty to preview a new host'}
           </span>
         </div>
         <div className={labelled.field}>
-          <label htmlFor={`${id}attributes`}>Attributes, in place of its own</label>
+          <label htmlFor={`${id}attributes`}>Attribute overrides</label>
           <textarea
             id={`${id}attributes`}
             rows={3}
@@ -94,7 +94,7 @@ export function PreviewPanel({ detail }: { detail: BlueprintDetail }) {
           />
         </div>
         <div className={labelled.field}>
-          <label htmlFor={`${id}values`}>Parameters to try</label>
+          <label htmlFor={`${id}values`}>Parameter overrides</label>
           <textarea
             id={`${id}values`}
             rows={3}
@@ -125,18 +125,18 @@ function Result({ result, revision }: { result: RenderResponse; revision: string
       {result.hash !== undefined && (
         <>
           <p className={form.made} role="status">
-            {result.fleet ? `For the fleet ${result.fleet}` : 'Without the parameters of a fleet'},
-            made of {result.layers.join(' → ')}
+            {result.fleet ? `For fleet ${result.fleet}` : 'Without fleet parameters'}, built from{' '}
+            {result.layers.join(' → ')}
           </p>
           <PlainConfig config={{ hash: result.hash, body: result.body }} name="Preview" />
           {names.length > 0 && (
-            <ScrollArea label="Values of the parameters">
+            <ScrollArea label="Parameter values">
               <table className={table.table}>
                 <thead>
                   <tr>
                     <th scope="col">Parameter</th>
                     <th scope="col">Value</th>
-                    <th scope="col">Comes from</th>
+                    <th scope="col">Source</th>
                   </tr>
                 </thead>
                 <tbody>
@@ -146,7 +146,7 @@ function Result({ result, revision }: { result: RenderResponse; revision: string
                       <td>
                         <code className={styles.value}>{textOf(result.parameters[name])}</code>
                       </td>
-                      <td>{SOURCES[result.parameterSources[name] ?? ''] ?? 'nobody sets it'}</td>
+                      <td>{SOURCES[result.parameterSources[name] ?? ''] ?? 'not set'}</td>
                     </tr>
                   ))}
                 </tbody>
@@ -164,7 +164,7 @@ const SOURCES: Record<string, string> = {
   fleet: 'the fleet',
   attribute: 'an attribute',
   inventory: 'the inventory',
-  override: 'what you typed',
+  override: 'your override',
 };
 
 function textOf(value: unknown): string {

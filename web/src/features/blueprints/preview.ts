@@ -8,7 +8,7 @@ export function limitsOf(parameter: BlueprintParameter): string {
     min !== undefined && max !== undefined && `${min} to ${max}`,
     min !== undefined && max === undefined && `at least ${min}`,
     min === undefined && max !== undefined && `at most ${max}`,
-    pattern && `like ${pattern}`,
+    pattern && `matching ${pattern}`,
   ]
     .filter(Boolean)
     .join(', ');

@@ -34,21 +34,20 @@ export function ClearDialog({
   const git = options.options.find((each) => each.isGitVersion);
   return (
     <FormDialog
-      title={`Take the choice for ${options.fleet} back`}
+      title={`Clear the selected version for ${options.fleet}?`}
       onClose={onClose}
-      submit="Take it back"
+      submit="Clear selection"
       onSubmit={() => clear.mutate()}
       run={clear}
     >
       <p>
         {git
-          ? `The target ${git.version} of Git applies again.`
-          : 'Git declares no target: collectors keep what they have.'}
+          ? `The target in Git (${git.version}) applies again.`
+          : 'Git sets no target, so collectors stay on their current version.'}
       </p>
       {git?.isDowngrade && (
         <p>
-          <strong>This is a downgrade.</strong> Updaters refuse it, except to the version that they
-          had just before.
+          <strong>This is a downgrade.</strong> Updaters only go back to the version they ran last.
         </p>
       )}
       <ReasonField

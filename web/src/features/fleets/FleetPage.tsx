@@ -47,7 +47,7 @@ export default function FleetPage() {
       {gone ? (
         <EmptyState
           icon="search"
-          title="The applied revision declares no fleet of this name"
+          title="The applied revision has no fleet with this name"
           action={<Link to="/fleets">All fleets</Link>}
         />
       ) : (
@@ -72,7 +72,7 @@ function FleetView({ detail }: { detail: FleetDetail }) {
         actions={<Link to={agentsLink({ fleet: fleet.name })}>Show all</Link>}
       >
         {agents.total === 0 ? (
-          <EmptyState icon="agents" title="No agent matches the selector" />
+          <EmptyState icon="agents" title="No agents match the selector" />
         ) : (
           <>
             <SplitBar
@@ -87,7 +87,7 @@ function FleetView({ detail }: { detail: FleetDetail }) {
         <VersionPanel fleet={fleet.name} />
         <Panel title="Declared in Git">
           <Facts>
-            <Fact name="Selects">
+            <Fact name="Selector">
               {fleet.conditions.length > 0 ? (
                 <ul>
                   {fleet.conditions.map((condition) => (

@@ -20,7 +20,7 @@ describe('the fleets', () => {
   it('come with a sample when Git declares none', async () => {
     await startApi({ scenario: 'fresh' });
     renderPage(<FleetsPage />, '/fleets');
-    await screen.findByText('The Git repository declares no fleet');
+    await screen.findByText('The Git repository has no fleets');
     expect(screen.getByText(/kind: Blueprint/)).toBeDefined();
   });
 
@@ -32,7 +32,7 @@ describe('the fleets', () => {
     unmount();
     api.override('/fleets', { status: 403 });
     renderPage(<FleetsPage />, '/fleets');
-    await screen.findByText('You may not see the fleets');
+    await screen.findByText("You don't have access to the fleets");
   });
 
   it('load', async () => {
@@ -56,6 +56,6 @@ describe('one fleet', () => {
   it('is not known', async () => {
     await startApi();
     renderPage(<FleetPage />, '/fleets/nope', '/fleets/:name');
-    await screen.findByText('The applied revision declares no fleet of this name');
+    await screen.findByText('The applied revision has no fleet with this name');
   });
 });

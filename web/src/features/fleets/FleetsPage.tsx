@@ -83,7 +83,7 @@ function FleetTable({ fleets }: { fleets: readonly FleetSummary[] }) {
         <thead>
           <tr>
             <th scope="col">Fleet</th>
-            <th scope="col">Selects</th>
+            <th scope="col">Selector</th>
             <th scope="col" className={table.number}>
               Agents
             </th>

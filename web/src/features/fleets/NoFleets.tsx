@@ -39,11 +39,11 @@ spec:
 
 export function NoFleets() {
   return (
-    <Panel title="No fleet yet" actions={<CopyButton text={SAMPLE} label="Copy" word="Copy" />}>
-      <EmptyState icon="fleets" title="The Git repository declares no fleet">
-        A fleet selects agents by their attributes and names the blueprint that they run. Put this
-        into a file of the repository, such as <code>fleets/test.yaml</code>;{' '}
-        <Link to="/gitops">GitOps</Link> shows when it was read.
+    <Panel title="No fleets yet" actions={<CopyButton text={SAMPLE} label="Copy" word="Copy" />}>
+      <EmptyState icon="fleets" title="The Git repository has no fleets">
+        A fleet matches agents by their attributes and assigns them a blueprint. Add this to the
+        repository, for example as <code>fleets/test.yaml</code>, then watch it sync on the{' '}
+        <Link to="/gitops">GitOps</Link> page.
       </EmptyState>
       <ScrollArea label="Sample fleet" className={styles.sample}>
         <pre>{SAMPLE}</pre>

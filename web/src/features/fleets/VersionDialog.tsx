@@ -36,8 +36,8 @@ export function VersionDialog({
       incomplete={!chosen?.selectable}
     >
       <p className={styles.note}>
-        Git allows {frame?.versionRange ?? frame?.versions?.join(', ')}. The change is rolled out
-        with the policy {options.versionPolicy}.
+        Git allows {frame?.versionRange ?? frame?.versions?.join(', ')}. The update rolls out under
+        the {options.versionPolicy} policy.
       </p>
       <fieldset className={styles.options}>
         <legend>Version</legend>
@@ -52,8 +52,7 @@ export function VersionDialog({
       </fieldset>
       {chosen?.isDowngrade && (
         <p>
-          <strong>This is a downgrade.</strong> Updaters refuse it, except to the version that they
-          had just before.
+          <strong>This is a downgrade.</strong> Updaters only go back to the version they ran last.
         </p>
       )}
       <ReasonField required={frame?.requireReason ?? false} value={reason} onChange={setReason} />
@@ -75,7 +74,7 @@ function useSelect(options: VersionOptions, onClose: () => void) {
       ),
     onSuccess: async (answer) => {
       onClose();
-      announceNow(sentence(answer.message ?? 'the rollout begins'));
+      announceNow(sentence(answer.message ?? 'rollout starting'));
       await refresh();
       if (answer.rolloutId) await navigate(`/rollouts/${answer.rolloutId}`);
     },
@@ -93,11 +92,11 @@ function Option({
   onChange: () => void;
 }) {
   const facts = [
-    option.isLatest && 'newest release',
+    option.isLatest && 'latest release',
     option.isGitVersion && 'target in Git',
     option.isDowngrade && option.selectable && 'downgrade',
     option.breakingCount > 0 && plural(option.breakingCount, 'breaking change'),
-    option.breakingUsedCount > 0 && `${option.breakingUsedCount} of what this fleet uses`,
+    option.breakingUsedCount > 0 && `${option.breakingUsedCount} affecting this fleet`,
   ].filter(Boolean);
   return (
     <label className={styles.option} data-refused={!option.selectable || undefined}>

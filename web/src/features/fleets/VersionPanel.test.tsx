@@ -15,7 +15,7 @@ describe('the version of a fleet', () => {
   it('is chosen among those that Git allows, with a reason', async () => {
     await startApi();
     renderPage(<FleetPage />, '/fleets/edge', '/fleets/:name');
-    await screen.findByText('chosen in the UI');
+    await screen.findByText('selected in the UI');
     await press('Choose a version');
     const dialog = within(await screen.findByRole('dialog'));
     expect(dialog.getByRole('radio', { name: /0\.150\.0.*3 breaking changes/ })).toHaveProperty(
@@ -37,7 +37,7 @@ describe('the version of a fleet', () => {
     renderPage(<FleetPage />, '/fleets/gateways', '/fleets/:name');
     await screen.findByText('The fleet is on hold.');
     expect(screen.getByText(/0\.151\.0 is not among the versions/)).toBeDefined();
-    await press('Take the choice back');
+    await press('Clear selection');
     expect(await screen.findByText('This is a downgrade.')).toBeDefined();
   });
 

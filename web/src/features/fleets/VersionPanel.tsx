@@ -49,16 +49,16 @@ function Version({ options }: { options: VersionOptions }) {
       </p>
       <Facts>
         {choice && (
-          <Fact name={target.source === 'hold' ? 'Was chosen' : 'Chosen'}>
+          <Fact name={target.source === 'hold' ? 'Previously selected' : 'Selected'}>
             {choice.version} by {choice.selectedByName ?? choice.selectedBy},{' '}
             <Time at={choice.selectedAt} />
             {choice.reason && <span className={styles.reason}>{choice.reason}</span>}
           </Fact>
         )}
         {target.source !== 'git' && <Fact name="Target in Git">{target.gitVersion ?? 'none'}</Fact>}
-        <Fact name="Changed by">{EXECUTORS[options.executor]}</Fact>
+        <Fact name="Updated by">{EXECUTORS[options.executor]}</Fact>
         {options.activeRollout && (
-          <Fact name="Under way">
+          <Fact name="In progress">
             <Link to={`/rollouts/${options.activeRollout.id}`}>
               Rollout of {options.activeRollout.toRef}
             </Link>
@@ -72,7 +72,7 @@ function Version({ options }: { options: VersionOptions }) {
           </Button>
           {choice && (
             <Button refused={refused} onClick={() => setOpen('clear')}>
-              Take the choice back
+              Clear selection
             </Button>
           )}
         </div>
@@ -86,9 +86,9 @@ function Version({ options }: { options: VersionOptions }) {
 
 const SOURCES: Record<VersionOptions['target']['source'], string> = {
   git: 'declared in Git',
-  ui: 'chosen in the UI',
-  hold: 'nothing changes until somebody decides',
-  none: 'collectors keep what they have',
+  ui: 'selected in the UI',
+  hold: 'waiting for a decision',
+  none: 'collectors stay on their current version',
 };
 
 /** Why nothing moves, and the three ways out. */
@@ -104,9 +104,7 @@ function Hold({ options }: { options: VersionOptions }) {
         </p>
         <ul>
           <li>Choose a version that Git allows,</li>
-          <li>
-            take the choice back, so that {gitVersion ?? 'no target'} of Git applies again, or
-          </li>
+          <li>clear the selection to go back to Git ({gitVersion ?? 'no target'}), or</li>
           <li>change collector.version in Git.</li>
         </ul>
       </div>

@@ -68,7 +68,7 @@ describe('the page of GitOps', () => {
     const button = await screen.findByRole('button', { name: 'Sync now' });
     await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
     fireEvent.click(button);
-    await screen.findByText('requested; the result appears here');
+    await screen.findByText('requested; the result will appear here');
     expect(api.requests).toContain('POST /gitops/actions/sync');
   });
 
@@ -92,7 +92,7 @@ describe('the page of GitOps', () => {
     Object.assign(api.state.gitops, { issues: [], message: 'authentication failed' });
     renderPage(<GitopsPage />, '/gitops');
     await screen.findByText(/authentication failed/);
-    expect(screen.getByText(/Agents keep what revision a1b2c3d declares/)).toBeDefined();
+    expect(screen.getByText(/Agents stay on revision a1b2c3d/)).toBeDefined();
   });
 
   it('lets an administrator confirm a revision that takes fleets away', async () => {
@@ -101,7 +101,7 @@ describe('the page of GitOps', () => {
     Object.assign(api.state.gitops, HELD_BACK);
     renderPage(<GitopsPage />, '/gitops');
     await screen.findByText(/the revision deletes all 2 fleets/, { selector: 'p' });
-    const button = screen.getByRole('button', { name: 'Apply it anyway' });
+    const button = screen.getByRole('button', { name: 'Apply anyway' });
     await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
     fireEvent.click(button);
     fireEvent.click(await screen.findByRole('button', { name: 'Apply revision d4e5f6a' }));
@@ -123,7 +123,7 @@ describe('the page of GitOps', () => {
     unmount();
     api.override('/gitops/status', { status: 403 });
     renderPage(<GitopsPage />, '/gitops');
-    await screen.findByText('You may not see the state of the repository');
+    await screen.findByText("You don't have access to the repository status");
   });
 });
 

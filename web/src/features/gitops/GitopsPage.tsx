@@ -30,11 +30,7 @@ export default function GitopsPage() {
         note={status.data?.source ? <Source status={status.data} /> : ' '}
         actions={<SyncNow />}
       />
-      <QueryState
-        query={status}
-        what="the state of the repository"
-        skeleton={<Skeleton lines={8} />}
-      >
+      <QueryState query={status} what="the repository status" skeleton={<Skeleton lines={8} />}>
         {(data) => <State status={data} />}
       </QueryState>
     </>
@@ -64,7 +60,7 @@ function Unconfirmed({ status, revision }: { status: GitopsStatus; revision: str
     mutationFn: () => post('/gitops/actions/confirm', { revision }),
     onSuccess: async () => {
       setAsking(false);
-      announceNow('The revision is being applied');
+      announceNow('Applying the revision');
       await client.invalidateQueries({ queryKey: gitopsKeys.all });
     },
   });
@@ -75,15 +71,15 @@ function Unconfirmed({ status, revision }: { status: GitopsStatus; revision: str
       <Icon name="crossCircle" size={17} />
       <div className={styles.stack}>
         <p>
-          <strong>Revision {short} waits for a confirmation.</strong> {reason}
+          <strong>Revision {short} needs confirmation.</strong> {reason}
         </p>
         <p>
-          Was it an accident, such as an emptied file? Correct it in the repository; agents keep
-          what they have until then.
+          If this was a mistake, such as an emptied file, fix it in the repository. Agents keep
+          their current configuration in the meantime.
         </p>
         <div className={styles.action}>
           <Button refused={refused} onClick={() => setAsking(true)}>
-            Apply it anyway
+            Apply anyway
           </Button>
         </div>
         <FormDialog
@@ -94,7 +90,9 @@ function Unconfirmed({ status, revision }: { status: GitopsStatus; revision: str
           onSubmit={() => confirm.mutate()}
           run={confirm}
         >
-          <p>Agents that lose their fleet keep their last configuration and get no newer one.</p>
+          <p>
+            Agents that lose their fleet keep their last configuration and stop getting updates.
+          </p>
         </FormDialog>
       </div>
     </div>
@@ -126,7 +124,7 @@ function Explanation({ status }: { status: GitopsStatus }) {
   if (problems === 0) return null;
   const applied = status.appliedCommit?.sha.slice(0, 7);
   const rest = applied
-    ? `Agents keep what revision ${applied} declares until the problem is solved.`
+    ? `Agents stay on revision ${applied} until this is fixed.`
     : 'No revision has been applied yet, so nothing is assigned.';
   return (
     <div className={styles.explanation}>
@@ -173,7 +171,7 @@ function SyncNow() {
       </Button>
       {sync.isSuccess && (
         <span className={styles.reason} role="status">
-          requested; the result appears here
+          requested; the result will appear here
         </span>
       )}
       {sync.isError && <ErrorNotice error={asApiError(sync.error)} />}

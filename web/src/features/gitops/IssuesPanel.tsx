@@ -58,13 +58,13 @@ export function IssuesPanel({ status }: { status: GitopsStatus }) {
     >
       {issues.length === 0 && (
         <EmptyState icon="checkCircle" title="No issues">
-          The newest revision that was read has neither errors nor warnings.
+          The latest revision has no errors or warnings.
         </EmptyState>
       )}
       {issues.length > 0 && shown.length === 0 && (
         <EmptyState
           icon="filter"
-          title="No issue matches the filter"
+          title="No issues match the filter"
           action={<Button onClick={() => filter('')}>Clear the filter</Button>}
         />
       )}
@@ -102,8 +102,8 @@ function IssueTable({ issues, status }: ListProps) {
         <thead>
           <tr>
             <th scope="col">Severity</th>
-            <th scope="col">What is wrong</th>
-            <th scope="col">Where</th>
+            <th scope="col">Problem</th>
+            <th scope="col">Location</th>
             <th scope="col">Code</th>
           </tr>
         </thead>

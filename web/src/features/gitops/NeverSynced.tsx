@@ -16,10 +16,10 @@ const SAMPLE = `gitops:
 export function NeverSynced({ source }: { source: string }) {
   if (source !== '') {
     return (
-      <Panel title="Not read yet">
-        <EmptyState icon="git" title="The repository hasn't been read yet">
-          The server reads it shortly after its start and then at every poll. This page shows the
-          result by itself.
+      <Panel title="Not synced yet">
+        <EmptyState icon="git" title="The repository hasn't been synced yet">
+          The server syncs shortly after startup and then on every poll. This page updates
+          automatically.
         </EmptyState>
       </Panel>
     );
@@ -27,8 +27,8 @@ export function NeverSynced({ source }: { source: string }) {
   return (
     <Panel title="Set up" actions={<CopyButton text={SAMPLE} label="Copy" word="Copy" />}>
       <EmptyState icon="git" title="No Git repository is configured">
-        Git says which agents run what. Name the repository in the configuration of the server and
-        start it again. For a try-out, <code>dir:/path/to/folder</code> reads a folder.
+        Git defines what each agent runs. Add the repository to the server configuration and
+        restart. To try things out, use a local directory: <code>dir:/path/to/folder</code>.
       </EmptyState>
       <ScrollArea label="Sample configuration" className={styles.sample}>
         <pre>{SAMPLE}</pre>

@@ -24,10 +24,10 @@ export function PlanPanel({ status }: { status: GitopsStatus }) {
   });
   if (!status.branch) {
     return (
-      <Panel title="What would a change do?">
+      <Panel title="Preview a change">
         <p className={styles.note}>
-          <code>myrctl plan DIR</code> says what the files of a folder would do to the agents.
-          Nothing is changed.
+          <code>myrctl plan DIR</code> shows how the files in a directory would affect your agents,
+          without changing anything.
         </p>
       </Panel>
     );
@@ -37,7 +37,7 @@ export function PlanPanel({ status }: { status: GitopsStatus }) {
     plan.mutate(branch.trim());
   };
   return (
-    <Panel title="What would a branch do?" note="before it is merged; this only looks">
+    <Panel title="Preview a branch" note="a dry run before you merge">
       <form className={styles.form} onSubmit={submit}>
         <label htmlFor={id}>Branch</label>
         <input
@@ -49,7 +49,7 @@ export function PlanPanel({ status }: { status: GitopsStatus }) {
           onChange={(event) => setBranch(event.target.value)}
         />
         <Button type="submit" refused={refused} pending={plan.isPending}>
-          Look
+          Preview
         </Button>
       </form>
       {plan.isError && <ErrorNotice error={asApiError(plan.error)} />}
@@ -66,7 +66,7 @@ function Plan({ plan }: { plan: GitopsPlan }) {
         <strong>
           {plan.valid
             ? `Revision ${short} changes ${plan.changed} of ${plural(plan.agents, 'agent')}.`
-            : `Revision ${short} is not valid and would not be applied.`}
+            : `Revision ${short} is invalid and would be rejected.`}
         </strong>
       </p>
       <ul className={styles.warnings}>
@@ -74,9 +74,9 @@ function Plan({ plan }: { plan: GitopsPlan }) {
           <li key={`${loss.kind} ${loss.fleet} ${loss.reason}`}>
             <strong>
               {plural(loss.agents, 'agent')}
-              {loss.fleet ? ` of ${loss.fleet}` : ''}
+              {loss.fleet ? ` in ${loss.fleet}` : ''}
             </strong>{' '}
-            would keep what they run: {loss.reason} ({loss.examples.join(', ')})
+            would keep their current configuration: {loss.reason} ({loss.examples.join(', ')})
           </li>
         ))}
         {plan.confirmation && <li>{sentence(plan.confirmation)}.</li>}
@@ -108,7 +108,7 @@ function FleetPlan({ fleet }: { fleet: GitopsPlanFleet }) {
         <Link to={`/fleets/${fleet.name}`}>{fleet.name}</Link>: {fleet.changed} of{' '}
         {plural(fleet.agents, 'agent')}
       </h3>
-      {fleet.atOnce > 0 && <p>{plural(fleet.atOnce, 'agent')} would get it at once.</p>}
+      {fleet.atOnce > 0 && <p>{plural(fleet.atOnce, 'agent')} would get it immediately.</p>}
       {rollout && (
         <>
           <ol className={styles.waves}>
@@ -116,13 +116,13 @@ function FleetPlan({ fleet }: { fleet: GitopsPlanFleet }) {
               <li key={wave.name}>
                 Wave {wave.name}: {wave.agents}
                 {wave.offline > 0 && ` (${wave.offline} offline)`}
-                {wave.requireApproval && ', after an approval'}
+                {wave.requireApproval && ', needs approval'}
               </li>
             ))}
           </ol>
           {rollout.estimate?.earliestEnd && (
             <p className={styles.note}>
-              Done at <AbsoluteTime at={rollout.estimate.earliestEnd} />
+              Would finish at <AbsoluteTime at={rollout.estimate.earliestEnd} />
               {rollout.estimate.latestEnd ? (
                 <>
                   {' '}
@@ -136,20 +136,21 @@ function FleetPlan({ fleet }: { fleet: GitopsPlanFleet }) {
           )}
           {rollout.replaces && (
             <p>
-              It would end <Link to={`/rollouts/${rollout.replaces}`}>the rollout under way</Link>.
+              It would replace <Link to={`/rollouts/${rollout.replaces}`}>the current rollout</Link>
+              .
             </p>
           )}
           {rollout.follows && (
             <p>
-              It would begin after{' '}
-              <Link to={`/rollouts/${rollout.follows}`}>the rollout under way</Link>.
+              It would start after{' '}
+              <Link to={`/rollouts/${rollout.follows}`}>the current rollout</Link>.
             </p>
           )}
         </>
       )}
       {version && (
         <p>
-          Version {version.to} for {plural(version.agents, 'agent')}, by {version.executor}
+          Version {version.to} for {plural(version.agents, 'agent')}, via {version.executor}
         </p>
       )}
       {fleet.changes.map((change) => (
@@ -159,7 +160,9 @@ function FleetPlan({ fleet }: { fleet: GitopsPlanFleet }) {
           open={fleet.changes.length === 1}
         />
       ))}
-      {others > 0 && <p className={styles.note}>and {plural(others, 'change')} for fewer agents</p>}
+      {others > 0 && (
+        <p className={styles.note}>and {plural(others, 'more change')} affecting fewer agents</p>
+      )}
     </section>
   );
 }

@@ -18,11 +18,11 @@ const NAMED = 4;
 export function SyncsPanel() {
   const syncs = useQuery(gitopsSyncsQuery);
   return (
-    <Panel title="History" note="newest first" flush>
+    <Panel title="Sync history" note="newest first" flush>
       <QueryState query={syncs} what="the history" skeleton={<Skeleton lines={4} />}>
         {({ items }) =>
           items.length === 0 ? (
-            <EmptyState icon="git" title="No sync so far" />
+            <EmptyState icon="git" title="No syncs yet" />
           ) : (
             <ol>
               {items.map((sync) => (
@@ -57,7 +57,7 @@ function Sync({ sync }: { sync: GitopsSync }) {
         {sync.commit && <CommitLine commit={sync.commit} />}
         {text && <p>{text}</p>}
         <ChangedObjects names={sync.changedObjects} />
-        {!text && sync.changedObjects.length === 0 && <p>no object changed</p>}
+        {!text && sync.changedObjects.length === 0 && <p>no objects changed</p>}
       </div>
       <span className={styles.at}>
         <Time at={sync.at} />

@@ -25,11 +25,11 @@ export function ArrivalsPanel({ platform }: { platform: string }) {
   );
   const newest = arrived[0]?.hostname;
   useEffect(() => {
-    if (newest) announce(`${newest} has arrived`);
+    if (newest) announce(`${newest} has connected`);
   }, [newest]);
   return (
-    <Panel title="3. The host arrives">
-      <ul className={styles.arrivals} aria-label="Hosts that have arrived">
+    <Panel title="3. Wait for it to connect">
+      <ul className={styles.arrivals} aria-label="Connected hosts">
         {arrived.map((agent) => (
           <Arrival key={agent.id} agent={agent} />
         ))}
@@ -38,7 +38,7 @@ export function ArrivalsPanel({ platform }: { platform: string }) {
       <p className={styles.waiting} role="status">
         <Icon name="progress" className={styles.pulse} />
         {arrived.length === 0
-          ? 'Waiting for the host. It shows here by its name, usually within a minute.'
+          ? 'Waiting for the host. It usually shows up here within a minute.'
           : 'Waiting for more hosts.'}
       </p>
     </Panel>
@@ -67,8 +67,8 @@ function Fetching({ platform }: { platform: string }) {
     <p key={artifact.id} className={styles.waiting} role="status">
       <Icon name={artifact.status === 'failed' ? 'warning' : 'progress'} size={15} />
       {artifact.status === 'failed'
-        ? `The server could not get ${artifact.distribution} ${artifact.version} and tries again: ${artifact.error}`
-        : `The server gets ${artifact.distribution} ${artifact.version} first; the host waits for it.`}
+        ? `The server couldn't fetch ${artifact.distribution} ${artifact.version} and will retry: ${artifact.error}`
+        : `The host is waiting for the server to fetch ${artifact.distribution} ${artifact.version}.`}
     </p>
   ));
 }

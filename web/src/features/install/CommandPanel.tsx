@@ -24,7 +24,7 @@ export function CommandPanel({
   return (
     <Panel title="2. Run this on the host">
       {request === undefined ? (
-        <p className={styles.note}>The command appears here when the fields above are filled in.</p>
+        <p className={styles.note}>Fill in the fields above to get the command.</p>
       ) : commands.data ? (
         <Command commands={commands.data} token={token} />
       ) : commands.isError && waitOf(commands.error) === false ? (
@@ -34,7 +34,7 @@ export function CommandPanel({
           <Icon name="progress" className={styles.pulse} />
           {commands.error
             ? sentence(asApiError(commands.error).detail)
-            : 'The server gets the installer ready.'}
+            : 'Preparing the installer.'}
         </p>
       )}
     </Panel>
@@ -51,20 +51,18 @@ function Command({ commands, token }: { commands: InstallCommands; token: string
     <div className={styles.command}>
       <p>
         {isWindows
-          ? 'Paste it into a PowerShell that was started as administrator.'
-          : 'Paste it into a shell of a user who may use sudo; root leaves out the word sudo.'}{' '}
-        It is safe to run it again.
+          ? 'Paste it into PowerShell, running as administrator.'
+          : 'Run it as a user with sudo access. As root, drop the sudo.'}{' '}
+        It's safe to run more than once.
       </p>
       {commands.insecure && (
         <p className={styles.warning}>
-          <Icon name="warning" size={15} />
-          This server answers over plain http: good for trying things out, and for nothing else.
+          <Icon name="warning" size={15} /> This server uses plain HTTP. Use it for testing only.
         </p>
       )}
       {needsToken ? (
         <p className={styles.waiting} role="status">
-          <Icon name="lock" size={15} />
-          Give an enrollment token above, then the command can be copied.
+          <Icon name="lock" size={15} /> Enter an enrollment token above to copy the command.
         </p>
       ) : (
         <CopyButton text={text} label="Copy the command" word="Copy the command" />
@@ -73,10 +71,10 @@ function Command({ commands, token }: { commands: InstallCommands; token: string
         <pre>{text}</pre>
       </ScrollArea>
       <p className={styles.note}>
-        It accepts only the installer of myriarch {commands.version} with the SHA-256{' '}
-        <Hash value={command.bundle.sha256} what="the SHA-256" /> and nothing else.
+        It only runs the installer for myriarch {commands.version} with SHA-256{' '}
+        <Hash value={command.bundle.sha256} what="the SHA-256" /> and rejects anything else.
         {commands.tokenPlaceholder &&
-          ' Whoever can read your clipboard or the history of the shell can read the token: where that matters, keep the token in a file of the host.'}
+          " The token will end up in your clipboard and shell history. If that's a concern, put it in a file on the host instead."}
       </p>
     </div>
   );

@@ -14,10 +14,10 @@ async function open() {
   const api = await startApi();
   rememberCsrfToken((await get('/auth/me')).csrfToken);
   renderPage(<InstallPage />, '/install?fleet=edge');
-  fireEvent.change(await screen.findByLabelText('Type of the site'), {
+  fireEvent.change(await screen.findByLabelText('Site type'), {
     target: { value: 'store' },
   });
-  fireEvent.change(screen.getByLabelText('Id of the site'), { target: { value: '0042' } });
+  fireEvent.change(screen.getByLabelText('Site ID'), { target: { value: '0042' } });
   return api;
 }
 
@@ -55,7 +55,7 @@ describe('adding a host', () => {
         issues: [{ code: 'bundle_preparing', path: '', message: detail }],
       },
     });
-    fireEvent.click(screen.getByLabelText(/It is in a file on the host/));
+    fireEvent.click(screen.getByLabelText(/From a file on the host/));
     fireEvent.click(screen.getByRole('button', { name: 'Show the command' }));
     await screen.findByText(/fetches and checks the installer first/);
     api.restore();

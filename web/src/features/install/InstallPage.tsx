@@ -32,7 +32,7 @@ export default function InstallPage() {
   const bundles = useQuery(installBundlesQuery);
   return (
     <>
-      <PageHeader title="Add a host" note="one command, and the host is here" />
+      <PageHeader title="Add a host" note="install and enroll a collector with one command" />
       <QueryState query={bundles} what="the installers" skeleton={<Skeleton lines={8} />}>
         {(data) => (data.items.length === 0 ? <ByHand bundles={data} /> : <Steps bundles={data} />)}
       </QueryState>
@@ -46,17 +46,17 @@ function ByHand({ bundles }: { bundles: InstallBundles }) {
       <EmptyState icon="plug" title="This server has no installer">
         {bundles.reason === 'local_build' ? (
           <>
-            It was built from source, and only releases have one. For trying it out,{' '}
-            <code>scripts/dev --bundle</code> makes one.
+            This server was built from source, and only releases include an installer. To build one
+            for testing, run <code>scripts/dev --bundle</code>.
           </>
         ) : (
           <>
-            The folder of <code>--install-bundle-dir</code> is empty;{' '}
-            <code>scripts/package-updater</code> makes one.
+            The <code>--install-bundle-dir</code> directory is empty. Build an installer with{' '}
+            <code>scripts/package-updater</code>.
           </>
         )}
       </EmptyState>
-      <Panel title="Connect a collector by hand">
+      <Panel title="Connect a collector manually">
         <div className={styles.command}>
           <SupervisorSettings />
           <p>Then start it:</p>
@@ -87,7 +87,7 @@ function Steps({ bundles }: { bundles: InstallBundles }) {
   };
   return (
     <div className={styles.steps}>
-      <Panel title="1. Say what it is">
+      <Panel title="1. Describe the host">
         <HostForm
           host={host}
           platforms={platforms}
@@ -158,7 +158,7 @@ function HostForm({
           </select>
         </div>
         <div className={labelled.field}>
-          <label htmlFor={`${id}fleet`}>Fleet that you expect</label>
+          <label htmlFor={`${id}fleet`}>Expected fleet</label>
           <select
             id={`${id}fleet`}
             value={host.fleet}
@@ -175,7 +175,7 @@ function HostForm({
         {REQUIRED_FIELDS.map((field) => site(field, true))}
       </div>
       <details>
-        <summary>More about the site</summary>
+        <summary>More site details</summary>
         <div className={styles.fields}>{MORE_FIELDS.map((field) => site(field, false))}</div>
       </details>
       <fieldset className={styles.choice}>
@@ -195,14 +195,14 @@ function HostForm({
               }
             />
             {from === 'command'
-              ? 'It is part of the command'
-              : 'It is in a file on the host: for automation, and where typed text is recorded'}
+              ? 'From the command'
+              : 'From a file on the host (for automation or recorded sessions)'}
           </label>
         ))}
       </fieldset>
       {host.tokenFrom === 'file' && (
         <div className={labelled.field}>
-          <label htmlFor={`${id}file`}>File with the token</label>
+          <label htmlFor={`${id}file`}>Token file</label>
           <input
             id={`${id}file`}
             required

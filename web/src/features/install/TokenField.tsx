@@ -54,8 +54,8 @@ export function TokenField({
       </div>
       <p id={`${id}note`} className={styles.note} data-wrong={wrong || undefined}>
         {wrong
-          ? 'This is no enrollment token: they begin with myre_.'
-          : 'Your browser puts it into the command; the server never sees the two together. The host goes on connecting with it.'}
+          ? "That's not an enrollment token. They start with myre_."
+          : 'Your browser adds the token to the command without sending it to the server. The host keeps using it to connect.'}
       </p>
       {create.isError && <ErrorNotice error={asApiError(create.error)} />}
     </div>

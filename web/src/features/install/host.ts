@@ -11,12 +11,12 @@ export type Host = {
 };
 
 export const REQUIRED_FIELDS = [
-  { key: 'site.type', label: 'Type of the site', example: 'store' },
-  { key: 'site.id', label: 'Id of the site', example: '0042' },
+  { key: 'site.type', label: 'Site type', example: 'store' },
+  { key: 'site.id', label: 'Site ID', example: '0042' },
 ] as const;
 
 export const MORE_FIELDS = [
-  { key: 'site.name', label: 'Name of the site', example: 'Main Street' },
+  { key: 'site.name', label: 'Site name', example: 'Main Street' },
   { key: 'site.country', label: 'Country', example: 'DE' },
   { key: 'site.region', label: 'Region', example: 'Berlin' },
   { key: 'site.timezone', label: 'Time zone', example: 'Europe/Berlin' },

@@ -9,7 +9,7 @@ it('says which channel fails and why, and sends a test', async () => {
   const api = await startApi();
   renderPage(<NotificationsPage />, '/notifications');
   await screen.findByText(/does not take connections on port 443/);
-  expect(screen.getByText('Works')).toBeDefined();
+  expect(screen.getByText('Working')).toBeDefined();
   fireEvent.click(await usableButton('Send a test to on-call'));
   await screen.findByText('the receiver answered 200 ok');
   expect(api.requests).toContain('POST /notifications/channels/on-call/actions/test');

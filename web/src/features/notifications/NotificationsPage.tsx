@@ -26,12 +26,12 @@ export default function NotificationsPage() {
   const channels = useQuery(channelsQuery);
   return (
     <>
-      <PageHeader title="Notifications" note="channels of the server's settings" />
+      <PageHeader title="Notifications" note="channels from the server configuration" />
       <QueryState query={channels} what="the channels" skeleton={<Skeleton lines={4} />}>
         {({ items }) =>
           items.length === 0 ? (
-            <EmptyState icon="info" title="Nobody is told of events">
-              Name a channel in the settings of the server: <code>notifications.channels</code>.
+            <EmptyState icon="info" title="No notification channels">
+              Add one under <code>notifications.channels</code> in the server configuration.
             </EmptyState>
           ) : (
             <Panel title="Channels" flush>
@@ -56,7 +56,7 @@ function Channel({ channel }: { channel: ChannelInfo }) {
       post('/notifications/channels/{name}/actions/test', undefined, {
         path: { name: channel.name },
       }),
-    onSuccess: () => announceNow('The channel took the message'),
+    onSuccess: () => announceNow('Test message delivered'),
     onSettled: () => client.invalidateQueries({ queryKey: channelsQuery.queryKey }),
   });
   return (
@@ -69,7 +69,7 @@ function Channel({ channel }: { channel: ChannelInfo }) {
         </p>
         <p className={styles.quiet}>
           {channel.events.length === 0 ? 'all events' : channel.events.join(', ')}
-          {channel.minSeverity !== 'info' && `, from ${channel.minSeverity} on`}
+          {channel.minSeverity !== 'info' && `, ${channel.minSeverity} and above`}
         </p>
       </div>
       <div>
@@ -97,12 +97,12 @@ function Channel({ channel }: { channel: ChannelInfo }) {
 
 function LastResult({ channel }: { channel: ChannelInfo }) {
   if (!channel.lastEvent) {
-    return <Status status={{ tone: 'unknown', word: 'Nothing was sent yet' }} />;
+    return <Status status={{ tone: 'unknown', word: 'Nothing sent yet' }} />;
   }
   if (channel.problem) {
     return (
       <>
-        <Status status={{ tone: 'failed', word: 'Fails' }} />
+        <Status status={{ tone: 'failed', word: 'Failing' }} />
         <p className={styles.quiet}>
           since <Time at={channel.failingSince} />: {channel.problem}
         </p>
@@ -111,7 +111,7 @@ function LastResult({ channel }: { channel: ChannelInfo }) {
   }
   return (
     <>
-      <Status status={{ tone: 'ok', word: 'Works' }} />
+      <Status status={{ tone: 'ok', word: 'Working' }} />
       <p className={styles.quiet}>
         {channel.lastEvent} <Time at={channel.lastAt} />
       </p>

@@ -15,26 +15,25 @@ export function FirstSteps({ stats }: { stats: Stats }) {
     <div className={styles.steps}>
       <GitStrip status={stats.gitopsStatus} />
       <p className={styles.lead}>
-        No agent has connected yet. Three steps bring the first one here; this page shows it as soon
-        as it arrives.
+        No agents have connected yet. Follow these three steps and the first one will show up here.
       </p>
       <ol className={styles.list}>
         <Step
           number={1}
           title="Connect the Git repository"
           done={gitRead}
-          result={gitRead ? `Read, with ${plural(fleets, 'fleet')}` : undefined}
+          result={gitRead ? `Synced, ${plural(fleets, 'fleet')}` : undefined}
         >
           <p>
-            Git says which agents exist and what they run. Set <code>gitops.repoUrl</code> in the
-            configuration of the server; <Link to="/gitops">GitOps</Link> shows what was read and
-            what is wrong with it. Agents may connect before that: they are listed as unassigned.
+            Git defines your fleets and what they run. Set <code>gitops.repoUrl</code> in the server
+            configuration, then check <Link to="/gitops">GitOps</Link> for the result. Agents that
+            connect before then are listed without a fleet.
           </p>
         </Step>
-        <Step number={2} title="Configure the supervisor of a collector">
+        <Step number={2} title="Configure a collector's supervisor">
           <p>
-            <Link to="/install">Add a host</Link> does this step and the next one with a single
-            command. By hand:
+            <Link to="/install">Add a host</Link> covers this step and the next with one command. To
+            do it manually:
           </p>
           <SupervisorSettings />
         </Step>

@@ -14,8 +14,8 @@ function unsettled(fleet: FleetCounts): number {
 export function FleetBars({ fleets }: { fleets: readonly FleetCounts[] }) {
   if (fleets.every((fleet) => fleet.fleet === '')) {
     return (
-      <EmptyState icon="fleets" title="No fleet yet">
-        A fleet in the Git repository says which agents get which configuration.
+      <EmptyState icon="fleets" title="No fleets yet">
+        Fleets in Git define which agents get which configuration.
       </EmptyState>
     );
   }

@@ -25,7 +25,7 @@ export function NeedsYou({ stats }: { stats: Stats }) {
   return (
     <Panel title="Needs attention" note={items.length > 0 ? items.length : undefined} flush>
       {items.length === 0 ? (
-        <EmptyState icon="checkCircle" title="All is well">
+        <EmptyState icon="checkCircle" title="All clear">
           Every agent is online, healthy and up to date with Git.
         </EmptyState>
       ) : (

@@ -22,7 +22,7 @@ describe('the overview', () => {
       '1 agent: \'exporters\' error reading configuration for "otlp_http/backend": endpoint must be specified',
       'Fleets edge and gateways both match 4 collectors',
       '1 agent: exporter:otlp_http/backend: connection refused',
-      '2 agents run another configuration than offered',
+      "2 agents aren't running the offered configuration",
       '9 agents are offline',
     ]);
   });

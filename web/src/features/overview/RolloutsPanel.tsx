@@ -12,7 +12,7 @@ export function RolloutsPanel({ rollouts }: { rollouts: readonly RolloutSummary[
   return (
     <Panel
       title="Rollouts"
-      note={`${rollouts.length} under way`}
+      note={`${rollouts.length} active`}
       actions={<Link to="/rollouts">Show all</Link>}
       flush
     >

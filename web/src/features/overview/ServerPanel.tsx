@@ -28,7 +28,7 @@ export function ServerPanel() {
               </span>
             </Fact>
             {data.replicas.map((replica) => (
-              <Fact key={replica.id} name={replica.isLeader ? 'Replica, leader' : 'Replica'}>
+              <Fact key={replica.id} name={replica.isLeader ? 'Leader' : 'Replica'}>
                 <span title={replica.id} className={styles.replica}>
                   {replica.id}
                 </span>

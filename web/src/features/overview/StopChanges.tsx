@@ -25,10 +25,10 @@ export function StopChanges() {
         run={stop}
       >
         <p>
-          No agent gets a configuration or a version or is restarted, and no rollout moves, until an
-          administrator allows changes again. Agents stay connected.
+          Blocks all configuration changes, updates, restarts and rollouts until an administrator
+          allows changes again. Agents stay connected.
         </p>
-        <ReasonField required note="shown to everybody" value={reason} onChange={setReason} />
+        <ReasonField required note="visible to everyone" value={reason} onChange={setReason} />
       </FormDialog>
     </>
   );

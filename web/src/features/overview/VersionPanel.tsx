@@ -36,7 +36,8 @@ function VersionBars({ versions }: { versions: readonly VersionCount[] }) {
   const older = all.slice(shown.length);
   const rest = older.reduce((sum, { count }) => sum + count, 0);
   const largest = Math.max(1, rest, ...shown.map(({ count }) => count));
-  if (all.length === 0) return <p className={styles.none}>No collector reported a version yet.</p>;
+  if (all.length === 0)
+    return <p className={styles.none}>No collector has reported a version yet.</p>;
   return (
     <ul className={styles.versions}>
       {shown.map(({ version, count }) => (

@@ -30,9 +30,9 @@ function gitopsItem(gitops: GitopsStatus): Item[] {
       id: 'gitops',
       tone: 'failed',
       text: gitops.unconfirmedRevision
-        ? `Revision ${revision} waits for a confirmation`
+        ? `Revision ${revision} needs confirmation`
         : gitops.message !== '' || !isHeldBack(gitops)
-          ? "The Git repository can't be applied"
+          ? 'Git sync is failing'
           : `Revision ${revision} was rejected: ${plural(problems, 'error')}`,
       to: '/gitops',
       link: 'Open GitOps',
@@ -71,7 +71,7 @@ function textsOf({ state, cause, count, fleets }: Trouble): Pick<Item, 'text' | 
       };
     case 'config_differs':
       return {
-        text: `${plural(count, 'agent')} ${count === 1 ? 'runs' : 'run'} another configuration than offered`,
+        text: `${plural(count, 'agent')} ${count === 1 ? "isn't" : "aren't"} running the offered configuration`,
       };
     default:
       return {
@@ -111,7 +111,7 @@ export function itemsOf(
             tone: 'offline' as const,
             text: `${plural(offline, 'agent')} ${offline === 1 ? 'is' : 'are'} offline`,
             details:
-              'They catch up when they reconnect. One whose token or certificate has ended needs a new one first.',
+              'Agents catch up when they reconnect, unless their token or certificate has expired.',
             to: agentsLink({ state: 'offline' }),
             link: `Show ${offline}`,
           },

@@ -14,7 +14,7 @@ export function releaseItems(releases: readonly ReleaseSummary[]): Item[] {
       tone: 'attention',
       text: `${distribution} ${version} is out`,
       to: `/releases/${distribution}/${version}`,
-      link: 'Read',
+      link: 'Review',
       details: `It has ${plural(breakingCount, 'breaking change')}.`,
     }));
 }

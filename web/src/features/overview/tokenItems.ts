@@ -10,7 +10,7 @@ export function tokenItems(tokens: readonly (ApiToken | EnrollmentToken)[], now:
     .map(({ id, name, expiresAt = '' }) => ({
       id: `token ${id}`,
       tone: 'attention',
-      text: `The token ${name} is in use and ends ${relativeText(Date.parse(expiresAt), now)}`,
+      text: `Token ${name} is in use and expires ${relativeText(Date.parse(expiresAt), now)}`,
       to: '/tokens',
       link: 'Open Tokens',
     }));

@@ -66,17 +66,17 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
     return (
       <Dialog title={`Token ${name}`} open onClose={onClose}>
         <div className={styles.made}>
-          <p>Copy it now: it is not shown again.</p>
+          <p>Copy it now. You won't be able to see it again.</p>
           <code className={styles.secret}>{create.data}</code>
           <p>
             {kind === 'api' ? (
               <>
-                Programs send it as <code>Authorization: Bearer …</code>, and <code>myrctl</code>{' '}
-                reads it from <code>MYRCTL_TOKEN</code>.
+                Send it as <code>Authorization: Bearer …</code>, or set <code>MYRCTL_TOKEN</code>{' '}
+                for <code>myrctl</code>.
               </>
             ) : (
               <>
-                Supervisors send it as <code>Authorization: Bearer …</code>, or{' '}
+                Have the supervisor send it as <code>Authorization: Bearer …</code>, or use it to{' '}
                 <Link to="/install">add a host</Link>.
               </>
             )}
@@ -95,7 +95,7 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
     <FormDialog
       title={kind === 'api' ? 'New API token' : 'New enrollment token'}
       onClose={onClose}
-      submit="Make it"
+      submit="Create token"
       onSubmit={() => create.mutate()}
       run={create}
     >
@@ -134,7 +134,7 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
         </>
       ) : (
         <>
-          <label htmlFor={`${id}labels`}>Labels of its agents</label>
+          <label htmlFor={`${id}labels`}>Agent labels</label>
           <input
             id={`${id}labels`}
             placeholder="site=berlin, rack=7"
@@ -147,12 +147,12 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
               checked={multiplex}
               onChange={(event) => setMultiplex(event.target.checked)}
             />{' '}
-            For a gateway: one connection speaks for many agents
+            Gateway token: allow many agents on one connection
           </label>
         </>
       )}
       <label htmlFor={`${id}days`}>
-        Ends after days (empty: {kind === 'api' ? 'as late as allowed' : 'never'})
+        Days until it expires (default: {kind === 'api' ? 'the maximum' : 'never'})
       </label>
       <input
         id={`${id}days`}

@@ -8,9 +8,9 @@ import { Time } from '../../shared/ui/Time';
 import type { TokenKind } from './tokenKind';
 
 const STOPS: Record<TokenKind, string> = {
-  api: 'Programs that send it are refused at once, and so are tokens that were made with it.',
+  api: 'It stops working immediately, along with any tokens created with it.',
   enrollment:
-    'Agents that connected with it lose their connection within seconds and cannot come back with it. They keep the configuration that they have.',
+    "Agents using it are disconnected within seconds and can't reconnect with it. They keep their current configuration.",
 };
 
 type Props = { kind: TokenKind; token: ApiToken | EnrollmentToken; onClose: () => void };
@@ -38,15 +38,15 @@ export function RevokeDialog({ kind, token, onClose }: Props) {
     >
       <p>{STOPS[kind]}</p>
       {'agents' in token && token.agents > 0 && (
-        <p>{plural(token.agents, 'agent')} came with it and need a new one.</p>
+        <p>{plural(token.agents, 'agent')} enrolled with it and will need a new one.</p>
       )}
       <p>
         {token.lastUsedAt ? (
           <>
-            It was used <Time at={token.lastUsedAt} />.
+            Last used <Time at={token.lastUsedAt} />.
           </>
         ) : (
-          'Nobody has used it yet.'
+          'It has never been used.'
         )}
       </p>
     </FormDialog>

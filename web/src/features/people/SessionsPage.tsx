@@ -30,7 +30,7 @@ export default function SessionsPage() {
         }
       />
       <PeopleTabs current="sessions" />
-      <Panel title={manages ? 'Signed in now' : 'Where you are signed in'} flush>
+      <Panel title={manages ? 'Active sessions' : 'Your sessions'} flush>
         <QueryState query={sessions} what="the sessions" skeleton={<Skeleton lines={5} />}>
           {({ items }) => (
             <ul className={styles.rows}>
@@ -63,7 +63,7 @@ function Row({ session, named }: { session: Session; named: boolean }) {
       </div>
       <div className={styles.facts}>
         <span>
-          used <Time at={session.lastUsedAt} />
+          last active <Time at={session.lastUsedAt} />
         </span>
         <span>
           signed in <Time at={session.createdAt} />

@@ -14,13 +14,13 @@ describe('tokens', () => {
     const api = await startApi();
     rememberCsrfToken((await get('/auth/me')).csrfToken);
     renderPage(<TokensPage />, '/tokens');
-    fireEvent.click(await usableButton('New token for agents'));
+    fireEvent.click(await usableButton('New token for enrollment'));
     const dialog = within(await screen.findByRole('dialog', { name: 'New enrollment token' }));
     fireEvent.change(dialog.getByLabelText('Name'), { target: { value: 'edge' } });
-    fireEvent.change(dialog.getByLabelText('Labels of its agents'), {
+    fireEvent.change(dialog.getByLabelText('Agent labels'), {
       target: { value: 'site=berlin' },
     });
-    fireEvent.click(dialog.getByRole('button', { name: 'Make it' }));
+    fireEvent.click(dialog.getByRole('button', { name: 'Create token' }));
     await screen.findByText(/^myre_e{32}$/);
     expect(api.bodies).toContainEqual({ name: 'edge', labels: { site: 'berlin' } });
     fireEvent.click(screen.getByRole('button', { name: 'Done' }));
@@ -33,7 +33,7 @@ describe('tokens', () => {
     renderPage(<TokensPage />, '/tokens');
     fireEvent.click(await screen.findByRole('button', { name: 'Revoke deploy' }));
     const dialog = within(await screen.findByRole('dialog', { name: 'Revoke deploy?' }));
-    expect(dialog.getByText(/^Programs that send it are refused at once/)).toBeDefined();
+    expect(dialog.getByText(/^It stops working immediately/)).toBeDefined();
     fireEvent.click(dialog.getByRole('button', { name: 'Revoke' }));
     await waitFor(() => expect(api.requests).toContain('DELETE /tokens/deploy'));
   });
@@ -45,21 +45,21 @@ describe('tokens', () => {
     expect(await screen.findByText(/, 40 agents/)).toBeDefined();
     fireEvent.click(await screen.findByRole('button', { name: 'Revoke edge' }));
     const dialog = within(await screen.findByRole('dialog', { name: 'Revoke edge?' }));
-    expect(dialog.getByText('40 agents came with it and need a new one.')).toBeDefined();
+    expect(dialog.getByText('40 agents enrolled with it and will need a new one.')).toBeDefined();
   });
 
   it('limits a token to fleets', async () => {
     const api = await startApi();
     rememberCsrfToken((await get('/auth/me')).csrfToken);
     renderPage(<TokensPage />, '/tokens');
-    fireEvent.click(await usableButton('New token for programs'));
+    fireEvent.click(await usableButton('New token for the API'));
     const dialog = within(await screen.findByRole('dialog', { name: 'New API token' }));
     fireEvent.change(dialog.getByLabelText('Name'), { target: { value: 'shops' } });
     fireEvent.change(dialog.getByLabelText(/^Only these fleets/), {
       target: { value: 'shops-de, shops-fr' },
     });
     expect(await dialog.findByText(/^Git has no fleet shops-de, shops-fr; there /)).toBeDefined();
-    fireEvent.click(dialog.getByRole('button', { name: 'Make it' }));
+    fireEvent.click(dialog.getByRole('button', { name: 'Create token' }));
     await waitFor(() =>
       expect(api.bodies).toContainEqual({
         name: 'shops',

@@ -29,19 +29,19 @@ const PERMISSIONS: Record<TokenKind, string> = {
 export default function TokensPage() {
   return (
     <>
-      <PageHeader title="Tokens" note="for programs, and for agents that connect" />
+      <PageHeader title="Tokens" note="for API access and agent enrollment" />
       <PeopleTabs current="tokens" />
       <div className={styles.panels}>
         <Tokens
           kind="api"
-          title="Programs"
+          title="API tokens"
           what="the API tokens"
           query={useQuery(apiTokensQuery)}
           fact={(token) => ('role' in token ? token.role + limitWords(token) : '')}
         />
         <Tokens
           kind="enrollment"
-          title="Agents"
+          title="Enrollment tokens"
           what="the enrollment tokens"
           query={useQuery(enrollmentTokensQuery)}
           fact={(token) =>
@@ -82,7 +82,7 @@ function Tokens({ kind, title, what, query, fact }: TokensProps) {
       note={
         <Button
           refused={refused}
-          aria-label={`New token for ${title.toLowerCase()}`}
+          aria-label={`New token for ${kind === 'api' ? 'the API' : 'enrollment'}`}
           onClick={() => setMaking(true)}
         >
           New token
@@ -93,8 +93,8 @@ function Tokens({ kind, title, what, query, fact }: TokensProps) {
       <QueryState query={query} what={what} skeleton={<Skeleton lines={4} />}>
         {({ items }) =>
           items.length === 0 ? (
-            <EmptyState icon="info" title="There is none yet">
-              A new one is shown once, when it is made.
+            <EmptyState icon="info" title="No tokens yet">
+              A token is shown only once, when you create it.
             </EmptyState>
           ) : (
             <ul className={styles.rows}>
@@ -132,7 +132,7 @@ function Row({ token, fact, onRevoke }: { token: Token; fact: string; onRevoke: 
       <div className={styles.facts}>
         <span data-soon={endsSoon(token, now) || undefined}>
           {!token.expiresAt && !token.revokedAt ? (
-            'does not end'
+            'never expires'
           ) : token.revokedAt ? (
             <>
               revoked <Time at={token.revokedAt} />

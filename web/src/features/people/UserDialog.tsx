@@ -54,7 +54,7 @@ export function UserDialog({ user, onClose }: { user: User; onClose: () => void 
       <label htmlFor={roleField}>Role</label>
       <select id={roleField} value={role} onChange={(event) => setRole(event.target.value as Role)}>
         <option value="login">
-          As each sign-in says{user.roleSource === 'login' ? ` (${user.role})` : ''}
+          Assigned at sign-in{user.roleSource === 'login' ? ` (${user.role})` : ''}
         </option>
         <option value="viewer">Viewer: sees everything</option>
         <option value="operator">Operator: steers rollouts and agents</option>
@@ -66,7 +66,7 @@ export function UserDialog({ user, onClose }: { user: User; onClose: () => void 
           checked={disabled}
           onChange={(event) => setDisabled(event.target.checked)}
         />
-        Disabled: may not sign in, and loses all sessions at once
+        Disabled: blocks sign-in and ends all sessions
       </label>
     </FormDialog>
   );

@@ -12,7 +12,7 @@ describe('people', () => {
     const api = await startApi();
     rememberCsrfToken((await get('/auth/me')).csrfToken);
     renderPage(<UsersPage />, '/users');
-    fireEvent.click(await screen.findByRole('button', { name: 'Change Dora Okafor' }));
+    fireEvent.click(await screen.findByRole('button', { name: 'Edit Dora Okafor' }));
     const dialog = await screen.findByRole('dialog', { name: 'Dora Okafor' });
     fireEvent.change(within(dialog).getByLabelText('Role'), { target: { value: 'admin' } });
     fireEvent.click(within(dialog).getByLabelText(/^Disabled/));
@@ -26,7 +26,7 @@ describe('people', () => {
     await startApi();
     rememberCsrfToken((await get('/auth/me')).csrfToken);
     renderPage(<UsersPage />, '/users');
-    fireEvent.click(await screen.findByRole('button', { name: 'Change admin' }));
+    fireEvent.click(await screen.findByRole('button', { name: 'Edit admin' }));
     fireEvent.click(await screen.findByLabelText(/^Disabled/));
     fireEvent.click(screen.getByRole('button', { name: 'Save' }));
     await screen.findByText('the last one');

@@ -16,7 +16,7 @@ import { UserDialog } from './UserDialog';
 const PROVIDERS: Record<User['provider'], string> = {
   oidc: 'identity provider',
   dev: 'development account',
-  bootstrap: 'settings of the server',
+  bootstrap: 'server configuration',
 };
 
 /** Everybody who signed in once, and what they may do. */
@@ -28,14 +28,10 @@ export default function UsersPage() {
     <>
       <PageHeader
         title="People"
-        note={
-          users.data
-            ? `${plural(users.data.items.length, 'person', 'people')} signed in so far`
-            : ' '
-        }
+        note={users.data ? plural(users.data.items.length, 'person', 'people') : ' '}
       />
       <PeopleTabs current="people" />
-      <Panel title="Who may do what" note="new people appear when they sign in" flush>
+      <Panel title="Roles and access" note="people appear after their first sign-in" flush>
         <QueryState query={users} what="the people" skeleton={<Skeleton lines={5} />}>
           {({ items }) => (
             <ul className={styles.rows}>
@@ -69,8 +65,8 @@ function Row({ user, self, onChange }: { user: User; self: boolean; onChange: ()
       </div>
       <div className={styles.facts}>
         <span>
-          {user.disabled ? 'disabled' : user.refused ? 'refused by the provider' : user.role}
-          {user.roleSource === 'manual' && !user.disabled && !user.refused && ', set by hand'}
+          {user.disabled ? 'disabled' : user.refused ? 'no role from the provider' : user.role}
+          {user.roleSource === 'manual' && !user.disabled && !user.refused && ', set manually'}
         </span>
         <span>
           {user.sessions > 0 ? (
@@ -83,8 +79,8 @@ function Row({ user, self, onChange }: { user: User; self: boolean; onChange: ()
         </span>
       </div>
       <div className={styles.actions}>
-        <Button aria-label={`Change ${name}`} onClick={onChange}>
-          Change
+        <Button aria-label={`Edit ${name}`} onClick={onChange}>
+          Edit
         </Button>
       </div>
     </li>

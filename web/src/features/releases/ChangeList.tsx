@@ -46,7 +46,7 @@ function Change({ change, showVersion }: { change: ReleaseChange; showVersion: b
       </p>
       {more && (
         <details>
-          <summary>More about it</summary>
+          <summary>Details</summary>
           <p className={styles.more}>
             <InlineCode text={more} />
           </p>
@@ -59,15 +59,17 @@ function Change({ change, showVersion }: { change: ReleaseChange; showVersion: b
 
 function Use({ change }: { change: ReleaseChange }) {
   const gitops = useQuery(gitopsStatusQuery).data;
-  if (change.scope === 'tool') return <p className={styles.quiet}>Not about the collector.</p>;
+  if (change.scope === 'tool') return <p className={styles.quiet}>Doesn't affect the collector.</p>;
   if (change.scope === 'general') {
-    return <p className={styles.quiet}>Not about one component: it may concern every collector.</p>;
+    return (
+      <p className={styles.quiet}>Not specific to a component, so it may affect any collector.</p>
+    );
   }
   if (change.agents === 0) return <p className={styles.quiet}>None of your fleets uses this.</p>;
   return (
     <div className={styles.use}>
       <p>
-        <Icon name="warning" /> <strong>{plural(change.agents, 'agent')}</strong> use this:
+        <Icon name="warning" /> Used by <strong>{plural(change.agents, 'agent')}</strong>:
       </p>
       <ul>
         {change.usedBy.map((use) => (

@@ -18,14 +18,14 @@ export function ChangesPanel({ release }: { release: Release }) {
   return (
     <div className={styles.stack}>
       <label className={styles.from}>
-        Coming from{' '}
+        Upgrading from{' '}
         <select
           value={from}
           onChange={({ target }) =>
             setSearch(target.value ? { from: target.value } : {}, { replace: true })
           }
         >
-          <option value="">the release before</option>
+          <option value="">the previous release</option>
           {older.map((each) => (
             <option key={each.version}>{each.version}</option>
           ))}
@@ -81,16 +81,18 @@ function Changes({
       ))}
       <Panel
         title="Breaking changes"
-        note={breaking.length > 0 ? `${hits} of ${breaking.length} hit your fleets` : undefined}
+        note={
+          breaking.length > 0 ? `${hits} of ${breaking.length} affecting your fleets` : undefined
+        }
       >
         {breaking.length === 0 ? (
-          <p>None is known.</p>
+          <p>None known.</p>
         ) : (
           <ChangeList changes={breaking} showVersion={showVersion} />
         )}
       </Panel>
       {deprecations.length > 0 && (
-        <Panel title="Deprecations" note="they break later">
+        <Panel title="Deprecations" note="will break in a future release">
           <ChangeList changes={deprecations} showVersion={showVersion} />
         </Panel>
       )}

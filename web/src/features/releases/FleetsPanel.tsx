@@ -10,11 +10,11 @@ export function FleetsPanel({ detail }: { detail: ReleaseDetail }) {
   const updatable = new Map(detail.updatableFleets.map((each) => [each.fleet, each]));
   return (
     <Panel
-      title="Fleets behind"
+      title="Fleets on older versions"
       note={detail.fleetsBehind.length > 0 ? plural(detail.agentsBehind, 'agent') : undefined}
     >
       {detail.fleetsBehind.length === 0 ? (
-        <p>Every fleet has this version or a newer one.</p>
+        <p>Every fleet is on this version or newer.</p>
       ) : (
         <ul className={styles.fleets}>
           {detail.fleetsBehind.map(({ fleet, targetVersion, agents }) => (
@@ -26,7 +26,7 @@ export function FleetsPanel({ detail }: { detail: ReleaseDetail }) {
               </span>
               <span className={styles.quiet}>
                 {updatable.get(fleet)?.allowed
-                  ? 'The version can be chosen on the page of the fleet.'
+                  ? "You can select this version on the fleet's page."
                   : sentence(updatable.get(fleet)?.reason ?? '')}
               </span>
             </li>

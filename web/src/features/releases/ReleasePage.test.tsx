@@ -13,11 +13,11 @@ describe('a release', () => {
   it('says who uses what it breaks, and where', async () => {
     await startApi();
     renderPage(<ReleasePage />, PATH, ROUTE);
-    await screen.findByText('1 of 3 hit your fleets');
+    await screen.findByText('1 of 3 affecting your fleets');
     expect(screen.getByText('42 agents', { selector: 'strong' })).toBeDefined();
     expect(screen.getByText('blueprints/edge.yaml:12')).toBeDefined();
     expect(screen.getByText('None of your fleets uses this.')).toBeDefined();
-    expect(screen.getByText(/may concern every collector/)).toBeDefined();
+    expect(screen.getByText(/may affect any collector/)).toBeDefined();
   });
 
   it('shows all changes since an older one', async () => {

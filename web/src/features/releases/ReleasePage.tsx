@@ -33,7 +33,7 @@ export default function ReleasePage() {
         note={
           detail.data ? (
             <span>
-              {detail.data.isLatest && 'The newest release, '}published{' '}
+              {detail.data.isLatest && 'Latest release, '}published{' '}
               <Time at={detail.data.release.publishedAt} />
               {', '}
               <a href={detail.data.release.htmlUrl} target="_blank" rel="noreferrer">
@@ -49,7 +49,7 @@ export default function ReleasePage() {
       {gone ? (
         <EmptyState
           icon="releases"
-          title="No such release is known"
+          title="Release not found"
           action={<Link to="/releases">All releases</Link>}
         />
       ) : (
@@ -70,7 +70,7 @@ function View({ detail }: { detail: ReleaseDetail }) {
         <FleetsPanel detail={detail} />
         <Panel
           title="In Git"
-          note="in the file of a fleet"
+          note="add this to the fleet's file"
           actions={<CopyButton text={detail.gitopsSnippet} label="Copy the YAML" />}
         >
           <pre className={styles.snippet}>{detail.gitopsSnippet}</pre>
@@ -86,7 +86,7 @@ function Files({ release }: { release: Release }) {
   return (
     <Panel title="Files" note={plural(programs.length, 'platform')}>
       {programs.length === 0 ? (
-        <p>None was published yet.</p>
+        <p>None published yet.</p>
       ) : (
         <ul className={styles.files}>
           {programs.map((asset) => (
@@ -126,7 +126,7 @@ function Acknowledge({ release }: { release: Release }) {
   if (release.acknowledgedAt) {
     return (
       <span className={styles.reason}>
-        <Icon name="check" /> read by {release.acknowledgedByName ?? 'somebody who is gone'}{' '}
+        <Icon name="check" /> read by {release.acknowledgedByName ?? 'a deleted user'}{' '}
         <Time at={release.acknowledgedAt} />
       </span>
     );

@@ -37,10 +37,10 @@ export default function ReleasesPage() {
           <div className={styles.stack}>
             <SourceLine source={source} />
             {items.length === 0 ? (
-              <EmptyState icon="releases" title="No release is known yet">
+              <EmptyState icon="releases" title="No releases yet">
                 {source.enabled
-                  ? 'They appear here as soon as the source has answered.'
-                  : 'The settings turn the search off: releases.enabled.'}
+                  ? "They'll appear after the first successful check."
+                  : 'Release checks are turned off (releases.enabled).'}
               </EmptyState>
             ) : (
               <Panel title={current.id} note="newest first" flush>
@@ -67,8 +67,7 @@ function Row({ release }: { release: ReleaseSummary }) {
           {version}
         </Link>
         <span>
-          {release.isLatest && 'newest, '}
-          published <Time at={release.publishedAt} />
+          {release.isLatest && 'latest, '}published <Time at={release.publishedAt} />
         </span>
       </div>
       <div className={styles.facts}>
@@ -80,7 +79,7 @@ function Row({ release }: { release: ReleaseSummary }) {
             }}
           />
         ) : (
-          <span>{release.changelogProblem ? 'changes not known' : 'breaks nothing'}</span>
+          <span>{release.changelogProblem ? 'changes unknown' : 'no breaking changes'}</span>
         )}
         <span>
           {deprecationCount > 0 && `${plural(deprecationCount, 'deprecation')}, `}
@@ -89,7 +88,7 @@ function Row({ release }: { release: ReleaseSummary }) {
               read <Time at={release.acknowledgedAt} />
             </>
           ) : (
-            'not marked as read'
+            'unread'
           )}
         </span>
       </div>
@@ -115,11 +114,11 @@ function LookNow() {
         pending={look.isPending}
         onClick={() => look.mutate()}
       >
-        Look now
+        Check now
       </Button>
       {look.isSuccess && (
         <span className={styles.reason} role="status">
-          requested; new releases appear here
+          requested; new releases will appear here
         </span>
       )}
       {look.isError && <ErrorNotice error={asApiError(look.error)} />}

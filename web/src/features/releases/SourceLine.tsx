@@ -17,27 +17,27 @@ export function SourceLine({ source }: { source: ReleaseSource }) {
         {source.problem ? (
           <>
             <p>
-              <strong>The list can't be read:</strong> {source.problem}
+              <strong>Can't fetch releases:</strong> {source.problem}
             </p>
             <p>
-              It began <Time at={source.failingSince} />.{' '}
+              First failed <Time at={source.failingSince} />.{' '}
               {source.succeededAt && (
                 <>
-                  What is below was read <Time at={source.succeededAt} />.{' '}
+                  The list below was fetched <Time at={source.succeededAt} />.{' '}
                 </>
               )}
-              The next try is <Time at={source.nextCheckAt} />.
+              Retrying <Time at={source.nextCheckAt} />.
             </p>
           </>
         ) : (
           <p>
-            <code>{source.name}</code>, read <Time at={source.succeededAt} />; looked at again{' '}
+            <code>{source.name}</code>, checked <Time at={source.succeededAt} />; next check{' '}
             <Time at={source.nextCheckAt} absent="soon" />
           </p>
         )}
         {limit && limit.remaining < limit.limit * SCARCE && (
           <p>
-            It takes {limit.remaining} more of {limit.limit} requests; the count begins anew{' '}
+            Rate limit: {limit.remaining} of {limit.limit} requests left, resets{' '}
             <Time at={limit.resetAt} />.
           </p>
         )}

@@ -40,7 +40,7 @@ export function Actions({ rollout }: { rollout: Rollout }) {
       <div className={styles.buttons}>
         {all.filter(({ refused }) => refused === undefined).map(button)}
         {refusals.length > 0 && (
-          <Menu label="Other actions, and why not now" button="Other actions">
+          <Menu label="Other actions, currently unavailable" button="Other actions">
             {() => <div className={styles.refused}>{refusals.map(button)}</div>}
           </Menu>
         )}

@@ -26,7 +26,7 @@ export function ApproveDialog({
   const rollout = useQuery({ ...rolloutQuery(id), enabled: open });
   const wave = rollout.data?.waves[rollout.data.currentWave];
   return (
-    <Dialog title={`Approve the wave ${wave?.name ?? ''}`} open={open} onClose={onClose} wide>
+    <Dialog title={`Approve wave ${wave?.name ?? ''}`} open={open} onClose={onClose} wide>
       <QueryState query={rollout} what="this rollout" skeleton={<Skeleton lines={6} />}>
         {(data) => <Form rollout={data} onClose={onClose} />}
       </QueryState>
@@ -47,13 +47,12 @@ function Form({ rollout, onClose }: { rollout: Rollout; onClose: () => void }) {
     >
       <div>
         <p>
-          <strong>{plural(count, 'agent')}</strong> of the fleet {rollout.fleetName}{' '}
-          {count === 1 ? 'gets' : 'get'} the change.
+          <strong>{plural(count, 'agent')}</strong> in {rollout.fleetName} will get the change.
         </p>
         <Hosts rollout={rollout} />
       </div>
       <Changes id={rollout.id} kind={rollout.kind} />
-      <ReasonField value={reason} note="kept in the timeline" onChange={setReason} />
+      <ReasonField value={reason} note="shown in the timeline" onChange={setReason} />
     </DialogForm>
   );
 }

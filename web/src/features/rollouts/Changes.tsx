@@ -14,7 +14,7 @@ export function Changes({ id, kind }: Pick<Rollout, 'id' | 'kind'>) {
     <QueryState query={changes} what="the changes" skeleton={<Skeleton lines={5} />}>
       {({ items, total }) =>
         items.length === 0 ? (
-          <EmptyState icon="file" title="No agent is in this rollout" />
+          <EmptyState icon="file" title="This rollout has no agents" />
         ) : (
           <>
             <ul className={styles.changes}>
@@ -30,7 +30,7 @@ export function Changes({ id, kind }: Pick<Rollout, 'id' | 'kind'>) {
             </ul>
             {total > items.length && (
               <p className={styles.note}>
-                and {plural(total - items.length, 'change')} for fewer agents
+                and {plural(total - items.length, 'more change')} affecting fewer agents
               </p>
             )}
           </>

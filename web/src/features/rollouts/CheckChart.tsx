@@ -12,7 +12,7 @@ export function CheckChart({ check }: { check: WaveCheck }) {
   const value = check.of === 'ratio' ? last?.ratio : last?.value;
   const legend: [kind: string, text: string][] = [];
   if (limit) legend.push(['limit', `limit ${shortNumber(limit.value)}`]);
-  if (check.of === 'ratio') legend.push(['before', 'as before the wave']);
+  if (check.of === 'ratio') legend.push(['before', 'same as before the wave']);
   else if (before) legend.push(['before', `${shortNumber(before.value)} before the wave`]);
   if (value !== undefined) {
     const when = check.state === 'checking' ? 'now' : 'at the end';

@@ -17,22 +17,18 @@ export function consequenceOf(
   switch (action) {
     case 'resume':
       return counts.failed > 0
-        ? `${plural(open, 'agent')} still to go. The ${plural(counts.failed, 'failure')} so far do not count towards the threshold any more.`
+        ? `${plural(open, 'agent')} still to go. The ${plural(counts.failed, 'failure')} so far will no longer count toward the threshold.`
         : `${plural(open, 'agent')} still to go.`;
     case 'retry-failed':
       return status === 'aborted'
-        ? `The rollout goes on with ${plural(counts.failed + counts.skipped + counts.cancelled, 'agent')} that did not get the version.`
-        : `${plural(counts.failed + counts.skipped, 'agent')} that failed or were skipped get another attempt.`;
+        ? `The rollout will continue with ${plural(counts.failed + counts.skipped + counts.cancelled, 'agent')} that didn't get the version.`
+        : `${plural(counts.failed + counts.skipped, 'failed or skipped agent')} will be retried.`;
     case 'override-freeze':
-      return `${plural(open, 'agent')} may change although changes are frozen. This needs a reason, which stays on the rollout.`;
+      return `${plural(open, 'agent')} may be changed despite the freeze. Your reason is recorded on the rollout.`;
     case 'rollback':
-      return `${plural(changed, 'agent')} get back what they had before. Git still says otherwise: revert the commit too.`;
+      return `${plural(changed, 'agent')} will be rolled back. The change is still in Git, so revert the commit too.`;
     case 'abort':
-      return `${plural(open, 'agent')} do not change any more, ${plural(changed, 'agent')} keep what they got. ${
-        kind === 'version'
-          ? 'It can be taken up again with “Retry failed”.'
-          : 'This cannot be undone; the next commit begins a new rollout.'
-      }`;
+      return `${plural(open, 'agent')} won't get the change; ${plural(changed, 'agent')} will keep it. ${kind === 'version' ? 'You can pick it up again with “Retry failed”.' : "This can't be undone; the next commit starts a new rollout."}`;
   }
 }
 
@@ -59,7 +55,7 @@ export function ConfirmDialog({
       <ReasonField
         value={reason}
         required={rollout.actions.some((each) => each.action === action && each.needsReason)}
-        note="kept in the timeline"
+        note="shown in the timeline"
         onChange={setReason}
       />
     </FormDialog>

@@ -19,8 +19,8 @@ describe('the end of a rollout', () => {
   afterEach(() => vi.useRealTimers());
 
   it('is foretold as a time that is still to come', () => {
-    expect(end(120_500)).toMatch(/^Over in 2 min at the earliest, in 10 min at the latest/);
-    expect(end(3_000)).toMatch(/^Over any moment, in 10 min at the latest/);
-    expect(end(-1_000)).toMatch(/^Over any moment, in 10 min at the latest/);
+    expect(end(120_500)).toMatch(/^Finishes in 2 min at the earliest, in 10 min at the latest/);
+    expect(end(3_000)).toMatch(/^Could finish any moment, in 10 min at the latest/);
+    expect(end(-1_000)).toMatch(/^Could finish any moment, in 10 min at the latest/);
   });
 });

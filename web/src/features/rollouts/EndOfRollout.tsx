@@ -18,10 +18,10 @@ export function EndOfRollout({ estimate }: { estimate: Rollout['estimate'] }) {
         <strong>
           {Date.parse(earliestEnd) - now >= SOON_MILLIS ? (
             <>
-              Over <Time at={earliestEnd} /> at the earliest
+              Finishes <Time at={earliestEnd} /> at the earliest
             </>
           ) : (
-            'Over any moment'
+            'Could finish any moment'
           )}
           {latestEnd && (
             <>

@@ -9,7 +9,7 @@ export function Lanes({ rollout }: { rollout: Rollout }) {
   return (
     <ul className={styles.lanes}>
       {lanesOf(rollout, now).map(({ name, stretches }) => {
-        const text = stretches.map((stretch) => stretch.text).join(', ') || 'not begun';
+        const text = stretches.map((stretch) => stretch.text).join(', ') || 'not started';
         return (
           <li key={name}>
             <span className={styles.name}>{name}</span>

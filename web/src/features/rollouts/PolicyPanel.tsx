@@ -12,7 +12,7 @@ export function PolicyPanel({ rollout }: { rollout: Rollout }) {
   const template = useQuery(gitopsStatusQuery).data?.fileUrl;
   const { path, commit, facts, windows, defaultZone } = policyFacts(rollout.policy);
   return (
-    <Panel title="Rules" note={path ? `policy ${rollout.policyName}` : 'built into the server'}>
+    <Panel title="Rules" note={path ? `policy ${rollout.policyName}` : 'built-in defaults'}>
       <Facts>
         {facts.map(([name, value]) => (
           <Fact key={name} name={name}>
@@ -23,7 +23,7 @@ export function PolicyPanel({ rollout }: { rollout: Rollout }) {
           {path ? (
             <FileLink template={template} revision={commit} file={path} line={0} />
           ) : (
-            'none: a RolloutPolicy in Git gives the fleet waves, approvals and windows'
+            'none; add a RolloutPolicy in Git for waves, approvals and windows'
           )}
         </Fact>
       </Facts>

@@ -29,19 +29,19 @@ describe('the page of a rollout', () => {
     await screen.findByText('Too many agents of the wave canary failed: 3');
     screen.getByText('Next: an operator resumes, retries, rolls back or aborts');
     screen.getByText('3 of 2 allowed failures');
-    screen.getByText('needs an approval');
+    screen.getByText('needs approval');
   });
 
   it('shows for what telemetry a wave waits, as a chart and as a table', async () => {
     await startApi();
     show(CHECKING);
-    const checks = within(await screen.findByRole('list', { name: 'Checks of the wave canary' }));
+    const checks = within(await screen.findByRole('list', { name: 'Checks for wave canary' }));
     screen.getByText('Waiting for refused: 2 of 3 passes');
     checks.getByText(/^2 of 3 passes, next in \d+ s$/);
     checks.getByRole('img', { name: 'refused: limit 0.1, 0.04 before the wave, 0.05 now' });
     const values = within(checks.getByRole('region', { name: 'Values of refused', hidden: true }));
     expect(values.getAllByRole('row', { hidden: true })).toHaveLength(6);
-    values.getByText('No answer');
+    values.getByText('No response');
     screen.getByText('then checks: refused, exporter-failures');
   });
 
@@ -51,7 +51,7 @@ describe('the page of a rollout', () => {
     const title = 'The check volume of the wave canary failed: ratio 0.49 is not >= 0.8';
     await screen.findByText(title);
     screen.getByText('Check failed');
-    const checks = within(screen.getByRole('list', { name: 'Checks of the wave canary' }));
+    const checks = within(screen.getByRole('list', { name: 'Checks for wave canary' }));
     expect(checks.getAllByRole('heading')[0]?.textContent).toBe('volume');
   });
 
@@ -67,7 +67,7 @@ describe('the page of a rollout', () => {
     await startApi();
     show(RUNNING);
     const end = await screen.findByText(/at the earliest/);
-    expect(end.textContent).toMatch(/^Over in 7 min at the earliest, in 1 h \d+ min at the latest/);
+    expect(end.textContent).toMatch(/^Finishes in 7 min at the earliest, in 1 h \d+ min at the latest/);
   });
 
   it('approves with a comment, after it showed for how many hosts', async () => {
@@ -98,7 +98,7 @@ describe('the page of a rollout', () => {
     expect(api.requests).toContain(`POST /rollouts/${RUNNING}/actions/pause`);
     fireEvent.click(await usableButton('Abort'));
     const dialog = within(screen.getByRole('dialog', { name: 'Abort: gateways' }));
-    dialog.getByText(/^8 agents do not change any more/);
+    dialog.getByText(/^8 agents won't get the change/);
     expect(api.requests).not.toContain(`POST /rollouts/${RUNNING}/actions/abort`);
     fireEvent.click(dialog.getByRole('button', { name: 'Abort' }));
     await waitFor(() => expect(api.requests).toContain(`POST /rollouts/${RUNNING}/actions/abort`));
@@ -145,7 +145,7 @@ describe('the page of a rollout', () => {
   it('says that there is no such rollout, and shows an error', async () => {
     const api = await startApi();
     show('0199d3a0-0000-7000-8000-00000000ffff');
-    await screen.findByText('There is no rollout with this id');
+    await screen.findByText('No rollout has this ID');
     api.override('/rollouts', { status: 500 });
     show(RUNNING);
     await screen.findByRole('alert');

@@ -37,7 +37,7 @@ export default function RolloutPage() {
           <PageHeader title="Rollout not found" />
           <EmptyState
             icon="search"
-            title="There is no rollout with this id"
+            title="No rollout has this ID"
             action={<Link to="/rollouts">All rollouts</Link>}
           >
             Old rollouts are removed after a while. <code>{id}</code>
@@ -73,7 +73,7 @@ function View({ rollout }: { rollout: Rollout }) {
             <span>
               by {rollout.createdByName ?? rollout.createdBy} <Time at={rollout.createdAt} />
             </span>
-            {rollout.executor && <span>changed by {EXECUTORS[rollout.executor]}</span>}
+            {rollout.executor && <span>updated by {EXECUTORS[rollout.executor]}</span>}
             {rollout.requestReason && <span>“{rollout.requestReason}”</span>}
           </>
         }
@@ -81,7 +81,7 @@ function View({ rollout }: { rollout: Rollout }) {
           <a
             href={evidenceUrl(rollout.id)}
             download
-            title="A signed file: what each host got and when, who approved it"
+            title="A signed record of what each host got, when, and who approved it"
           >
             Evidence
           </a>
@@ -106,7 +106,7 @@ function View({ rollout }: { rollout: Rollout }) {
         <div className={styles.grid}>
           <div className={styles.stack}>
             <TargetsPanel rollout={rollout} />
-            <Panel title="What changes" note="the same change once, with its hosts counted">
+            <Panel title="Changes" note="identical changes are grouped">
               <Changes id={rollout.id} kind={rollout.kind} />
             </Panel>
           </div>

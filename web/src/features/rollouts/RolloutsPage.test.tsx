@@ -60,7 +60,7 @@ describe('the list of rollouts', () => {
   it('says that nothing is under way, and shows an error', async () => {
     const api = await startApi({ scenario: 'fresh' });
     const { unmount } = renderPage(<RolloutsPage />, '/rollouts');
-    await screen.findByText('No rollout is under way');
+    await screen.findByText('No active rollouts');
     unmount();
     api.override('/rollouts', { status: 500 });
     renderPage(<RolloutsPage />, '/rollouts');

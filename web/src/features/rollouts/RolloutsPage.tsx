@@ -31,7 +31,7 @@ export default function RolloutsPage() {
     <>
       <PageHeader
         title="Rollouts"
-        note={live.data ? `${plural(live.data.total, 'rollout')} under way` : ' '}
+        note={live.data ? `${plural(live.data.total, 'active rollout')}` : ' '}
         actions={<Link to="/windows">Windows and freezes</Link>}
       />
       <Tabs
@@ -66,15 +66,15 @@ function Live({ items }: { items: readonly RolloutSummary[] }) {
     return (
       <EmptyState
         icon="checkCircle"
-        title="No rollout is under way"
-        action={<Link to="/rollouts?tab=history">Earlier rollouts</Link>}
+        title="No active rollouts"
+        action={<Link to="/rollouts?tab=history">Past rollouts</Link>}
       >
-        The next change in Git begins a rollout for each fleet that it reaches.
+        The next change in Git starts a rollout for each affected fleet.
       </EmptyState>
     );
   }
   return (
-    <Panel title="Under way" note="newest first" flush>
+    <Panel title="In progress" note="newest first" flush>
       <RolloutList
         rollouts={items}
         actions={(rollout) =>
@@ -112,7 +112,7 @@ function History() {
         total === 0 ? (
           <EmptyState
             icon="rollouts"
-            title={`No rollout${fleet ? ` of ${fleet}` : ''} has ended yet`}
+            title={`No finished rollouts${fleet ? ` for ${fleet}` : ''} yet`}
           />
         ) : (
           <Panel

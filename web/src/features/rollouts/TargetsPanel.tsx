@@ -61,7 +61,7 @@ export function TargetsPanel({ rollout }: { rollout: Rollout }) {
       <QueryState query={targets} what="the agents" skeleton={<Skeleton lines={6} />}>
         {({ items, total }) =>
           items.length === 0 ? (
-            <EmptyState icon="agents" title="No agent is in this part of the rollout" />
+            <EmptyState icon="agents" title="No agents in this part of the rollout" />
           ) : (
             <>
               <ul>
@@ -121,7 +121,7 @@ function Row({ target, wave, to }: { target: RolloutTarget; wave: string; to: st
       </span>
       <span className={styles.wave}>{wave}</span>
       <span className={styles.at}>
-        <Time at={target.finishedAt ?? target.startedAt} absent="not begun" />
+        <Time at={target.finishedAt ?? target.startedAt} absent="not started" />
       </span>
     </li>
   );

@@ -22,9 +22,9 @@ export function TimelinePanel({ rollout }: { rollout: Rollout }) {
       <QueryState query={events} what="the timeline" skeleton={<Skeleton lines={4} />}>
         {({ items }) =>
           items.length === 0 ? (
-            <EmptyState icon="progress" title="Nothing happened yet" />
+            <EmptyState icon="progress" title="No events yet" />
           ) : (
-            <ScrollArea label="Events of the rollout" className={styles.area}>
+            <ScrollArea label="Rollout events" className={styles.area}>
               <ol className={styles.events}>
                 {items.map((event) => (
                   <Event key={event.id} event={event} />

@@ -33,7 +33,7 @@ export function WaveChecks({ wave, checks }: { wave: string; checks: readonly Wa
 
 function Checks({ wave, checks }: { wave: string; checks: readonly WaveCheck[] }) {
   return (
-    <ul className={styles.checks} aria-label={`Checks of the wave ${wave}`}>
+    <ul className={styles.checks} aria-label={`Checks for wave ${wave}`}>
       {worstFirst(checks).map((check) => (
         <li key={check.name} data-state={check.state}>
           <div className={styles.head}>

@@ -48,7 +48,7 @@ export function WaveStepper({
             <span>
               {finalCount(wave.counts)} of {plural(wave.counts.total, 'agent')} done
             </span>
-            {wave.percent !== undefined && <span>up to {wave.percent} % of all</span>}
+            {wave.percent !== undefined && <span>up to {wave.percent}% of agents</span>}
             <Failures wave={wave} />
           </p>
           <Gate wave={wave} />
@@ -72,7 +72,7 @@ function Failures({ wave: { threshold, counts } }: { wave: RolloutWave }) {
   return (
     <span data-reached={failed > allowed || undefined}>
       {text}
-      {unhealthyBefore && `; ${unhealthyBefore} unhealthy before, not counted`}
+      {unhealthyBefore && `; ${unhealthyBefore} already unhealthy, not counted`}
     </span>
   );
 }
@@ -87,7 +87,7 @@ function Gate({ wave }: { wave: RolloutWave }) {
           approved by {wave.approvedByName ?? wave.approvedBy} <Time at={wave.approvedAt} />
         </span>
       ) : (
-        <span>needs an approval</span>
+        <span>needs approval</span>
       )}
     </p>
   );

@@ -41,7 +41,7 @@ function Strip({ day: { zone, ofHost, now, blocks } }: { day: DayOfZone }) {
         {state}
         <span>
           {time(now)} {zone}
-          {ofHost && ', if the host names no other'}
+          {ofHost && ', unless the host sets its own'}
         </span>
       </p>
       <div className={styles.strip} role="img" aria-label={`Open today: ${words || 'never'}`}>

@@ -29,13 +29,13 @@ export const LABELS: Record<ActionName, string> = {
 };
 
 const DONE: Record<ActionName, string> = {
-  approve: 'The wave begins',
-  pause: 'The rollout is paused; agents that change now are still watched',
-  resume: 'The rollout goes on',
-  'retry-failed': 'Failed and skipped agents get another attempt',
-  'override-freeze': 'Freezes no longer hold this rollout',
-  rollback: 'The agents get back what they had',
-  abort: 'The rollout is over; agents keep what they have',
+  approve: 'Wave approved',
+  pause: 'Rollout paused; agents in progress are still monitored',
+  resume: 'Rollout resumed',
+  'retry-failed': 'Retrying failed and skipped agents',
+  'override-freeze': 'Freeze overridden for this rollout',
+  rollback: 'Rollback started',
+  abort: 'Rollout aborted; agents stay as they are',
 };
 
 /** Whoever stops a rollout means it, whatever it has done since the page was drawn. */

@@ -22,7 +22,7 @@ const refused: WaveCheck = {
 describe('the text of a check', () => {
   it('counts the passes and the seconds until it asks again', () => {
     expect(checkText(refused, now)).toBe('2 of 3 passes, next in 40 s');
-    expect(checkText(refused, now + 41_000)).toBe('2 of 3 passes, asks now');
+    expect(checkText(refused, now + 41_000)).toBe('2 of 3 passes, checking now');
   });
 
   it('says first why the last answer did not count', () => {

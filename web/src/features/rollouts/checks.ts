@@ -13,7 +13,7 @@ export function checkStatus({ state, samples }: WaveCheck): StatusWord {
     case 'pending':
       return samples.length > 0
         ? { tone: 'offline', word: 'Stopped' }
-        : { tone: 'unknown', word: 'Not begun' };
+        : { tone: 'unknown', word: 'Not started' };
     case 'checking':
       return { tone: 'progressing', word: 'Checking' };
     case 'passed':
@@ -31,7 +31,7 @@ export const VERDICTS: Record<CheckSample['verdict'], StatusWord> = {
   pass: { tone: 'ok', word: 'Passed' },
   fail: { tone: 'failed', word: 'Failed' },
   no_data: { tone: 'unknown', word: 'No data' },
-  error: { tone: 'attention', word: 'No answer' },
+  error: { tone: 'attention', word: 'No response' },
 };
 
 /** How a wave is: what its checks say counts more than that all of its agents are done. */
@@ -61,7 +61,7 @@ export function checkText(check: WaveCheck, now: number): string {
   const { passes, passesNeeded, nextAt, samples } = check;
   const left = nextAt ? Date.parse(nextAt) - now : undefined;
   const next =
-    left === undefined ? '' : left > 0 ? `, next in ${durationText(left)}` : ', asks now';
+    left === undefined ? '' : left > 0 ? `, next in ${durationText(left)}` : ', checking now';
   const last = samples.at(-1);
   const trouble = last && last.verdict !== 'pass' && last.text ? `${sentence(last.text)}. ` : '';
   return `${trouble}${passes} of ${plural(passesNeeded, 'pass', 'passes')}${next}`;

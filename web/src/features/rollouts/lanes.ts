@@ -32,7 +32,7 @@ export function lanesOf(
         'running',
         started,
         finished,
-        wave.finishedAt || rollout.finishedAt ? 'took' : 'runs for',
+        wave.finishedAt || rollout.finishedAt ? 'took' : 'running for',
       );
       free = finished;
     }

@@ -13,10 +13,10 @@ it('saysTheRulesInWords', () => {
     ],
   });
   const words = Object.fromEntries(facts);
-  expect(words['At the same time']).toBe('any number of agents');
-  expect(words['Stops at']).toBe('1 failure or 5 % failures in a wave');
-  expect(words['Time to apply']).toBe('1h');
-  expect(words.Then).toBe('rolls back');
+  expect(words.Concurrency).toBe('unlimited');
+  expect(words['Stops at']).toBe('1 failure or 5% failures in a wave');
+  expect(words['Apply timeout']).toBe('1h');
+  expect(words['On failure']).toBe('rolls back');
   expect(words.Freezes).toBe('year-end, fridays');
   expect(words.Windows).toBe('sat 22:00–04:00 (Europe/Berlin)');
 });

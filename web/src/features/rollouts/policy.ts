@@ -25,7 +25,7 @@ export function policyFacts(policy: Rollout['policy']): PolicyFacts {
   const threshold = (policy.failureThreshold ?? {}) as Record<string, unknown>;
   const limits = [
     Number(threshold.maxFailed) > 0 ? plural(Number(threshold.maxFailed), 'failure') : '',
-    Number(threshold.maxFailedPercent) > 0 ? `${threshold.maxFailedPercent} % failures` : '',
+    Number(threshold.maxFailedPercent) > 0 ? `${threshold.maxFailedPercent}% failures` : '',
   ].filter(Boolean);
   const windows = (policy.maintenanceWindows ?? []) as MaintenanceWindow[];
   const freezes = (policy.freezes ?? []) as { name: string }[];
@@ -36,19 +36,16 @@ export function policyFacts(policy: Rollout['policy']): PolicyFacts {
     windows,
     defaultZone: text(policy.defaultTimezone),
     facts: [
-      ['At the same time', concurrent > 0 ? plural(concurrent, 'agent') : 'any number of agents'],
-      ['Healthy for', duration(policy.healthWait)],
-      ['Time to apply', duration(policy.applyTimeout)],
+      ['Concurrency', concurrent > 0 ? plural(concurrent, 'agent') : 'unlimited'],
+      ['Health wait', duration(policy.healthWait)],
+      ['Apply timeout', duration(policy.applyTimeout)],
       ['Offline agents', `skipped after ${duration(policy.offlineGracePeriod)}`],
-      [
-        'Stops at',
-        limits.length > 0 ? `${limits.join(' or ')} in a wave` : 'no number of failures',
-      ],
-      ['Then', text(policy.onFailure) === 'rollback' ? 'rolls back' : 'pauses'],
+      ['Stops at', limits.length > 0 ? `${limits.join(' or ')} in a wave` : 'no failure limit'],
+      ['On failure', text(policy.onFailure) === 'rollback' ? 'rolls back' : 'pauses'],
       ...((policy.approval as { differentPerson?: boolean } | undefined)?.differentPerson
-        ? [['Approval', 'by another person than the author'] as [string, string]]
+        ? [['Approval', 'by someone other than the author'] as [string, string]]
         : []),
-      ['Windows', windows.length > 0 ? windows.map(windowText).join('; ') : 'none: at any time'],
+      ['Windows', windows.length > 0 ? windows.map(windowText).join('; ') : 'none (any time)'],
       ...(freezes.length > 0
         ? [['Freezes', freezes.map((freeze) => freeze.name).join(', ')] as [string, string]]
         : []),

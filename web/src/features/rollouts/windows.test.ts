@@ -28,7 +28,7 @@ it('hasOneDayForEachZone', () => {
 });
 
 it('saysAWindowInWords', () => {
-  expect(windowText(NIGHT)).toBe('fri 22:00–04:00 (time of the host)');
+  expect(windowText(NIGHT)).toBe("fri 22:00–04:00 (host's local time)");
   expect(windowText({ start: '01:00', end: '02:00', timezone: 'UTC' })).toBe(
     'every day 01:00–02:00 (UTC)',
   );

@@ -17,7 +17,7 @@ function isOfHost(window: MaintenanceWindow): boolean {
 export function windowText(window: MaintenanceWindow): string {
   const { days = [], start = '', end = '' } = window;
   const on = days.length === 0 || days.length === 7 ? 'every day' : days.join(', ');
-  return `${on} ${start}–${end} (${isOfHost(window) ? 'time of the host' : window.timezone})`;
+  return `${on} ${start}–${end} (${isOfHost(window) ? "host's local time" : window.timezone})`;
 }
 
 function minutesOf(time = ''): number {

@@ -12,9 +12,10 @@ import { SignIn } from './SignIn';
 
 /** What the server says in the address when a sign-in elsewhere did not work. */
 const OUTCOMES: Record<string, string> = {
-  access_denied: 'Your account may not use this server. Ask an administrator for a role.',
+  access_denied:
+    "Your account doesn't have access to this server. Ask an administrator for a role.",
   oidc_error: "The identity provider didn't confirm the sign-in. Try again.",
-  oidc_unavailable: "The identity provider didn't answer. Try again in a minute.",
+  oidc_unavailable: "The identity provider didn't respond. Try again in a minute.",
 };
 
 export function LoginPage() {

@@ -36,7 +36,7 @@ export function PasswordForm({
       {login.isError && (
         <FormProblem text={messageOf(asApiError(login.error), 'Wrong username or password.')} />
       )}
-      <label htmlFor={name}>User name</label>
+      <label htmlFor={name}>Username</label>
       <input
         ref={nameField}
         id={name}

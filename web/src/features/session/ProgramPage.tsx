@@ -27,7 +27,7 @@ export default function ProgramPage() {
   });
   return (
     <>
-      <PageHeader title="Sign in myrctl" />
+      <PageHeader title="Authorize myrctl" />
       <Panel title="A program on this machine wants to sign in">
         {port && challenge ? (
           <EmptyState
@@ -39,16 +39,16 @@ export default function ProgramPage() {
                 pending={agree.isPending || agree.isSuccess}
                 onClick={() => agree.mutate(challenge)}
               >
-                Sign in myrctl
+                Authorize myrctl
               </Button>
             }
           >
-            Go on only if you have just run <code>myrctl login</code> on this machine yourself. It
-            may then do what you may do, until the session ends.
+            Continue only if you just ran <code>myrctl login</code> on this machine. It will have
+            your permissions until the session ends.
           </EmptyState>
         ) : (
-          <EmptyState icon="warning" title="This address is not complete">
-            Copy the whole address that <code>myrctl login --browser</code> printed.
+          <EmptyState icon="warning" title="This link is incomplete">
+            Copy the full URL printed by <code>myrctl login --browser</code>.
           </EmptyState>
         )}
         {agree.isError && <ErrorNotice error={asApiError(agree.error)} />}

@@ -25,8 +25,8 @@ export function ProviderLink({
         <p className={styles.notice} role="status">
           <Icon name="warning" />
           <span>
-            {name} does not answer this server, so signing in with it may fail. Whoever is signed in
-            stays so.
+            The server can't reach {name}, so signing in may fail. Existing sessions aren't
+            affected.
           </span>
         </p>
       )}
@@ -35,7 +35,7 @@ export function ProviderLink({
         href={serverUrl(`api/v1/auth/login?redirect=${redirect}${refused ? '&anew=true' : ''}`)}
         {...(newTab && { target: '_blank', rel: 'noopener' })}
       >
-        {refused ? `Use another account of ${name}` : `Continue with ${name}`}
+        {refused ? `Use a different ${name} account` : `Continue with ${name}`}
       </a>
     </>
   );

@@ -15,7 +15,7 @@ type Way = 'dev' | 'bootstrap' | 'token';
 
 const LABELS: Record<Way, string> = {
   dev: 'Use a development account',
-  bootstrap: 'Use the administrator’s password',
+  bootstrap: 'Use the administrator password',
   token: 'Use a one-time token',
 };
 
@@ -55,7 +55,7 @@ export function SignIn({
   const way = chosen ?? (oidcEnabled ? undefined : ways[0]);
   if (!way && !oidcEnabled) {
     return (
-      <FormProblem text="No way to sign in is configured on this server. See the section auth of its configuration." />
+      <FormProblem text="No sign-in method is configured. See the auth section of the server configuration." />
     );
   }
   return (

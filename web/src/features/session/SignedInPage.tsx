@@ -17,7 +17,7 @@ export function SignedInPage() {
           <BrandMark size={32} />
           <h1>You are signed in</h1>
         </div>
-        <p>You can close this tab and go back to the program.</p>
+        <p>You can close this tab and return to your terminal.</p>
       </div>
     </main>
   );

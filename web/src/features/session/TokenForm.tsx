@@ -24,7 +24,10 @@ export function TokenForm({ onSignedIn }: { onSignedIn: (me: Me) => void }) {
     <form className={styles.form} onSubmit={onSubmit}>
       {login.isError && (
         <FormProblem
-          text={messageOf(asApiError(login.error), 'This token is wrong or was used already.')}
+          text={messageOf(
+            asApiError(login.error),
+            'This token is invalid or has already been used.',
+          )}
         />
       )}
       <label htmlFor={id}>One-time token</label>

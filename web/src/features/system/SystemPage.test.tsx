@@ -14,7 +14,7 @@ describe('the system page', () => {
     const rows = within(replicas).getAllByRole('row').slice(1);
     expect(rows.map((row) => row.textContent)).toEqual([
       expect.stringMatching(/^myriarch-0.*Leader/),
-      expect.stringMatching(/^myriarch-1 answers you.*stands by/),
+      expect.stringMatching(/^myriarch-1 serving this page.*Standby/),
     ]);
     expect(screen.getByText('25')).toBeTruthy();
   });

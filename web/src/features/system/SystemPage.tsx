@@ -48,8 +48,8 @@ function Replicas({ info }: { info: SystemInfo }) {
     >
       {versions.size > 1 && (
         <p className={styles.note}>
-          <Icon name="info" /> They run {versions.size} versions, as they do while the server is
-          being updated.
+          <Icon name="info" /> Replicas are running {versions.size} different versions. That's
+          normal during an upgrade.
         </p>
       )}
       <ScrollArea label="Table of replicas">
@@ -63,7 +63,7 @@ function Replicas({ info }: { info: SystemInfo }) {
                 Connections
               </th>
               <th scope="col">Started</th>
-              <th scope="col">Seen</th>
+              <th scope="col">Last seen</th>
             </tr>
           </thead>
           <tbody>
@@ -72,14 +72,14 @@ function Replicas({ info }: { info: SystemInfo }) {
                 <th scope="row" className={styles.replica}>
                   {replica.id}
                   {replica.id === info.replicaId && (
-                    <span className={styles.muted}> answers you</span>
+                    <span className={styles.muted}> serving this page</span>
                   )}
                 </th>
                 <td>
                   {replica.isLeader ? (
                     <Status status={{ tone: 'ok', word: 'Leader' }} />
                   ) : (
-                    <span className={styles.muted}>stands by</span>
+                    <span className={styles.muted}>Standby</span>
                   )}
                 </td>
                 <td>{replica.version}</td>
@@ -97,8 +97,8 @@ function Replicas({ info }: { info: SystemInfo }) {
       </ScrollArea>
       {info.leaderId === undefined && (
         <p className={styles.note}>
-          <Icon name="warning" /> No replica leads, so rollouts and Git wait. One takes over within
-          seconds, when the database can be reached.
+          <Icon name="warning" /> There's no leader, so rollouts and Git syncs are on hold. A
+          replica takes over within seconds once the database is reachable.
         </p>
       )}
     </Panel>
@@ -133,8 +133,8 @@ function Licences() {
   return (
     <Panel
       title="Licences"
-      note={notices.data && `of ${plural(notices.data.length, 'component')}`}
-      actions={<a href={serverUrl('licenses')}>Full texts</a>}
+      note={notices.data && plural(notices.data.length, 'component')}
+      actions={<a href={serverUrl('licenses')}>Full text</a>}
       flush
     >
       <QueryState query={notices} what="the licences" skeleton={<Skeleton lines={5} />}>

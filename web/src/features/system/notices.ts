@@ -14,7 +14,7 @@ export const noticesQuery = {
   queryKey: ['licences'],
   queryFn: async ({ signal }: { signal: AbortSignal }) => {
     const response = await fetch(serverUrl('licenses'), { signal });
-    if (!response.ok) throw new Error(`the licences answer ${response.status}`);
+    if (!response.ok) throw new Error(`couldn't load the licences (HTTP ${response.status})`);
     return noticesOf(await response.text());
   },
   staleTime: Number.POSITIVE_INFINITY,

@@ -8,8 +8,8 @@ import WindowsPage from './WindowsPage';
 it('says for each time zone what would start at a chosen time', async () => {
   const api = await startApi();
   renderPage(<WindowsPage />, '/windows');
-  await screen.findByText(/open. 40 agents, none waits for a change/);
-  screen.getByText(/Changes are frozen: year-end. Next on .* 1 agent of 27 waits for a change/);
+  await screen.findByText(/open. 40 agents, none waiting for a change/);
+  screen.getByText(/Changes are frozen: year-end. Opens .* 1 of 27 agents waiting for a change/);
   expect(screen.getAllByText(/frozen, year-end/)).toHaveLength(2);
   fireEvent.change(screen.getByLabelText('What would start at'), {
     target: { value: '2030-01-02T03:04' },

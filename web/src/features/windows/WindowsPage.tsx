@@ -21,8 +21,8 @@ export default function WindowsPage() {
   return (
     <>
       <PageHeader
-        title="Windows"
-        note="When agents may start to change, by the clocks of the hosts"
+        title="Maintenance windows"
+        note="When changes can start, in each host's local time"
       />
       <form className={styles.question} onSubmit={(event) => event.preventDefault()}>
         <label htmlFor={id}>What would start at</label>
@@ -42,10 +42,10 @@ export default function WindowsPage() {
           data.items.length === 0 ? (
             <EmptyState
               icon="checkCircle"
-              title="There is no fleet yet"
-              action={<Link to="/gitops">The repository</Link>}
+              title="No fleets yet"
+              action={<Link to="/gitops">Open GitOps</Link>}
             >
-              Windows belong to the rollout policies of fleets.
+              Windows are set in a fleet's rollout policy.
             </EmptyState>
           ) : (
             <div className={styles.stack}>

@@ -50,7 +50,7 @@ export function ZoneWeek({
       <details className={styles.words}>
         <summary>As a list</summary>
         <ul>
-          {zone.spans.length === 0 && <li>Nothing may start in these seven days.</li>}
+          {zone.spans.length === 0 && <li>No windows open in these seven days.</li>}
           {zone.spans.map((span) => (
             <li key={span.from}>
               {zoneTime(span.from, zone.timezone)} to {zoneTime(span.to, zone.timezone)}:{' '}
@@ -67,9 +67,9 @@ function answerOf(zone: ZoneWindows, at: number): string {
   const clock = zoneTime(new Date(at).toISOString(), zone.timezone);
   const who =
     zone.waiting > 0
-      ? `${plural(zone.waiting, 'agent')} of ${zone.agents} wait${zone.waiting === 1 ? 's' : ''} for a change`
-      : `${plural(zone.agents, 'agent')}, none waits for a change`;
+      ? `${zone.waiting} of ${plural(zone.agents, 'agent')} waiting for a change`
+      : `${plural(zone.agents, 'agent')}, none waiting for a change`;
   if (zone.mayStart) return `${clock}: open. ${who}.`;
-  const next = zone.next ? ` Next on ${zoneTime(zone.next, zone.timezone)}.` : '';
+  const next = zone.next ? ` Opens ${zoneTime(zone.next, zone.timezone)}.` : '';
   return `${clock}: ${sentence(zone.obstacle ?? 'closed')}.${next} ${who}.`;
 }

@@ -21,9 +21,9 @@ describe('refusalOf', () => {
     const limited = { ...OPERATOR, fleets: { changes: ['shops'] } };
     const of = (fleet: string) => refusalOf(limited, 'agents:operate', { allowed: true, fleet });
     expect(of('shops')).toBeUndefined();
-    expect(of('edge')).toBe('You may change shops only.');
+    expect(of('edge')).toBe('You can only change shops.');
     expect(refusalOf(limited, 'gitops:sync')).toBe(
-      'This is about all fleets. You may change shops only.',
+      'This affects all fleets. You can only change shops.',
     );
   });
 });

@@ -30,8 +30,9 @@ const OF_FLEETS = [
 function limitOf(me: Me, permission: string, fleet: string | undefined): string | undefined {
   if (!me.fleets) return undefined;
   const own = me.fleets.changes ?? me.fleets.sees ?? [];
-  const words = own.length > 0 ? `You may change ${own.join(', ')} only.` : 'You may only look.';
-  if (!OF_FLEETS.includes(permission)) return `This is about all fleets. ${words}`;
+  const words =
+    own.length > 0 ? `You can only change ${own.join(', ')}.` : 'You have read-only access.';
+  if (!OF_FLEETS.includes(permission)) return `This affects all fleets. ${words}`;
   return fleet === undefined || own.includes(fleet) ? undefined : words;
 }
 
@@ -41,11 +42,11 @@ export function refusalOf(
   permission: string,
   offer: Offer = { allowed: true },
 ): string | undefined {
-  if (me === undefined) return 'Loading what you may do';
+  if (me === undefined) return 'Loading your permissions';
   if (!can(me, permission)) return `Your role doesn't include ${permission}.`;
   const limit = limitOf(me, permission, offer.fleet);
   if (limit) return limit;
-  return offer.allowed ? undefined : sentence(offer.reason ?? 'not possible now');
+  return offer.allowed ? undefined : sentence(offer.reason ?? 'not available right now');
 }
 
 export function useRefusal(permission: string, offer?: Offer): string | undefined {

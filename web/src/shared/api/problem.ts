@@ -33,7 +33,7 @@ export function unreachable(): ApiError {
 export async function problemOf(response: Response): Promise<ApiError> {
   const requestId = response.headers.get('x-request-id') ?? '';
   const plain = {
-    title: `The server answered ${response.status}`,
+    title: `The server returned ${response.status}`,
     status: response.status,
     code: `http_${response.status}`,
     requestId,
@@ -58,7 +58,7 @@ export async function problemOf(response: Response): Promise<ApiError> {
 export function asApiError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   return new ApiError({
-    title: 'This part of the page failed',
+    title: 'Something went wrong in this part of the page',
     detail: error instanceof Error ? error.message : String(error),
     status: 0,
     code: 'ui_failure',

@@ -31,7 +31,7 @@ describe('the sentence about a rollout', () => {
 
   it('says how far it is while something moves', () => {
     const { waiting: _waiting, ...moving } = rolloutOf('gateways');
-    expect(headlineOf(moving).text).toBe('Running: 0 of 8 agents done, 1 in the health wait');
+    expect(headlineOf(moving).text).toBe('Running: 0 of 8 agents done, 1 in health wait');
   });
 
   it('says why it rolls back', () => {

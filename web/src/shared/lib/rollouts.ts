@@ -46,7 +46,7 @@ export function waveStatus(
 ): StatusWord {
   switch (status) {
     case 'pending':
-      return { tone: 'unknown', word: 'Not begun' };
+      return { tone: 'unknown', word: 'Not started' };
     case 'waiting_approval':
       return { tone: 'waiting', word: 'Needs approval' };
     case 'running':
@@ -69,7 +69,7 @@ export function targetStatus(status: RolloutTarget['status']): StatusWord {
     case 'pending':
       return { tone: 'unknown', word: 'Pending' };
     case 'waiting_window':
-      return { tone: 'waiting', word: 'Waits for window' };
+      return { tone: 'waiting', word: 'Waiting for window' };
     case 'in_progress':
       return { tone: 'progressing', word: 'In progress' };
     case 'verifying':
@@ -225,8 +225,8 @@ export function headlineOf(rollout: RolloutSummary | Rollout): Headline {
   const applying = counts.inProgress - counts.verifying;
   const parts = [
     done,
-    applying > 0 ? `${applying} changing now` : '',
-    counts.verifying > 0 ? `${counts.verifying} in the health wait` : '',
+    applying > 0 ? `${applying} in progress` : '',
+    counts.verifying > 0 ? `${counts.verifying} in health wait` : '',
   ];
   return {
     tone,

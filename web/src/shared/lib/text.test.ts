@@ -61,7 +61,7 @@ describe('the return path after signing in', () => {
   );
 });
 
-describe('the state of the repository', () => {
+describe('the repository status', () => {
   const status = { state: 'error', source: '', issues: [], message: '', objectCounts: {} } as const;
   const commit = (sha: string) => ({ sha, author: '', message: '', time: '' });
 

@@ -25,10 +25,9 @@ export function ConfigChange({ change, open }: { change: RolloutChange; open: bo
       {diff === undefined ? (
         <p className={styles.note}>
           {diffLeftOut
-            ? 'The changes above are large, so this one was not compared.'
-            : 'The server does not keep both texts any more.'}{' '}
-          See the <Link to={`/agents/${exampleAgentId}?tab=config`}>configuration of an agent</Link>
-          .
+            ? 'Not compared, because the changes above are too large.'
+            : 'The server no longer has both configurations.'}{' '}
+          See <Link to={`/agents/${exampleAgentId}?tab=config`}>an agent's configuration</Link>.
         </p>
       ) : (
         <ScrollArea label={`Change for ${plural(agents, 'agent')}`} className={styles.diff}>

@@ -23,7 +23,7 @@ export function CopyButton({ text, label, word }: { text: string; label: string;
   const onClick = async () => {
     const copied = await copyText(text);
     setResult(copied ? 'copied' : 'failed');
-    announceNow(copied ? 'Copied' : 'Copying is not allowed here');
+    announceNow(copied ? 'Copied' : "Couldn't copy to the clipboard");
   };
   const icon = result === 'copied' ? 'check' : result === 'failed' ? 'cross' : 'copy';
   if (word) {

@@ -12,7 +12,7 @@ type Names = { left: string; right: string };
 const SIGNS: Record<DiffRow['kind'], { left: string; right: string; word: string }> = {
   same: { left: '', right: '', word: '' },
   changed: { left: '−', right: '+', word: 'changed' },
-  removed: { left: '−', right: '', word: 'not on the other side' },
+  removed: { left: '−', right: '', word: 'only on this side' },
   added: { left: '', right: '+', word: 'added' },
   extra: { left: '', right: '·', word: 'added by the collector' },
 };
@@ -165,11 +165,11 @@ export function CompactDiff({
             checked={showExtras}
             onChange={(event) => setShowExtras(event.target.checked)}
           />
-          Show {plural(extras, 'line')} that the collector adds by itself
+          Show {plural(extras, 'line')} added by the collector
         </label>
       )}
       {!different && (
-        <EmptyState icon="checkCircle" title="No difference">
+        <EmptyState icon="checkCircle" title="No differences">
           Every value of “{names.left}” is in “{names.right}”.
         </EmptyState>
       )}
@@ -180,7 +180,7 @@ export function CompactDiff({
           <div key={hunk.rows[0] ? keyOf(hunk.rows[0]) : `end ${index}`}>
             {hunk.hidden > 0 && (
               <div className={styles.hidden}>
-                {plural(hunk.hidden, 'equal line')}
+                {plural(hunk.hidden, 'unchanged line')}
                 <Button variant="quiet" onClick={() => setWhole(true)}>
                   Show all
                 </Button>

@@ -31,8 +31,8 @@ export function EmptyState({
 /** The server refuses to show this to the person. */
 export function NotPermitted({ what }: { what: string }) {
   return (
-    <EmptyState icon="lock" title={`You may not see ${what}`}>
-      Your role does not include it. An administrator of this server can change that.
+    <EmptyState icon="lock" title={`You don't have access to ${what}`}>
+      Ask an administrator if you need it.
     </EmptyState>
   );
 }

@@ -25,7 +25,7 @@ export function FileLink({
     <a href={link} target="_blank" rel="noreferrer" className={styles.link}>
       <code className={styles.file}>{text}</code>
       <Icon name="external" size={12} />
-      <span className="visually-hidden">opens the forge</span>
+      <span className="visually-hidden">opens your Git host</span>
     </a>
   );
 }

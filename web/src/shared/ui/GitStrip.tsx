@@ -19,8 +19,8 @@ export function GitStrip({ status, link = true }: { status: GitopsStatus; link?:
           <span className={styles.path} aria-hidden="true" />
           <span className={styles.node} data-tone={problems > 0 ? 'failed' : 'progressing'}>
             <Icon name={problems > 0 ? 'crossCircle' : 'progress'} size={15} />
-            <span>Newest</span>
-            <Hash value={status.latestCommit?.sha ?? ''} what="newest revision" />
+            <span>Latest</span>
+            <Hash value={status.latestCommit?.sha ?? ''} what="latest revision" />
             {status.latestCommit && <Commit commit={status.latestCommit} />}
             <span className={styles.state}>{stateOf(status, problems)}</span>
           </span>
@@ -40,7 +40,7 @@ export function GitStrip({ status, link = true }: { status: GitopsStatus; link?:
         )}
         {link && (
           <Link to="/gitops">
-            {problems > 0 ? 'See what is wrong' : 'GitOps'} <Icon name="chevronRight" size={12} />
+            {problems > 0 ? "See what's wrong" : 'GitOps'} <Icon name="chevronRight" size={12} />
           </Link>
         )}
       </span>
@@ -60,8 +60,8 @@ function Commit({ commit }: { commit: GitopsCommit }) {
 }
 
 function stateOf(status: GitopsStatus, problems: number): string {
-  if (status.unconfirmedRevision) return 'waits for a confirmation';
-  if (status.state === 'syncing') return 'being read';
+  if (status.unconfirmedRevision) return 'needs confirmation';
+  if (status.state === 'syncing') return 'syncing';
   return problems > 0 ? `not applied: ${plural(problems, 'error')}` : 'being applied';
 }
 
@@ -70,9 +70,7 @@ function AppliedRevision({ status }: { status: GitopsStatus }) {
     return (
       <span className={styles.node} data-tone="unknown">
         <Icon name="unknown" size={15} />
-        <span>
-          {status.state === 'never' ? 'No repository was read yet' : 'No revision applied'}
-        </span>
+        <span>{status.state === 'never' ? 'Not synced yet' : 'No revision applied'}</span>
       </span>
     );
   }

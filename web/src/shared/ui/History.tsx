@@ -23,9 +23,9 @@ export function History({
   for (const [name, value] of Object.entries(about)) search.set(name, String(value));
   return (
     <Panel
-      title="Who did what"
+      title="History"
       note="newest first"
-      actions={!refused && <Link to={`/audit?${search}`}>In the audit log</Link>}
+      actions={!refused && <Link to={`/audit?${search}`}>Open in the audit log</Link>}
       className={className}
       flush
     >
@@ -40,7 +40,7 @@ function Entries({ about }: { about: AuditQuery }) {
     <QueryState query={events} what="the history" skeleton={<Skeleton lines={4} />}>
       {({ items }) =>
         items.length === 0 ? (
-          <EmptyState icon="info" title="Nobody has done anything here yet" />
+          <EmptyState icon="info" title="No activity yet" />
         ) : (
           <AuditList events={items} />
         )

@@ -17,7 +17,7 @@ export function QueryState<T>({
   children,
 }: {
   query: UseQueryResult<T, Error>;
-  /** For the sentence "You may not see …". */
+  /** For the sentence "You don't have access to …". */
   what: string;
   skeleton: ReactNode;
   children: (data: T) => ReactNode;

@@ -26,7 +26,7 @@ export function RelaysPanel({
   if (relays.length === 0) return null;
   const saved = relays.reduce((sum, { savedBytes }) => sum + savedBytes, 0);
   return (
-    <Panel title="Relays of sites" note={`${sizeText(saved)} saved`} flush>
+    <Panel title="Site relays" note={`${sizeText(saved)} saved`} flush>
       <ul className={styles.rows}>
         {relays.map((relay) => (
           <li key={relay.agentId} className={styles.row}>
@@ -39,7 +39,7 @@ export function RelaysPanel({
               <span>{heldText(relay, version)}</span>
               {relay.servedBytes > 0 && (
                 <span>
-                  {sizeText(relay.servedBytes)} served, {sizeText(relay.loadedBytes)} loaded
+                  {sizeText(relay.servedBytes)} served, {sizeText(relay.loadedBytes)} downloaded
                 </span>
               )}
             </div>
@@ -64,5 +64,5 @@ function statusOf(relay: Relay, version: string | undefined): StatusWord {
 function heldText(relay: Relay, version: string | undefined): string {
   if (version) return has(relay, version) ? `has ${version}` : `does not have ${version} yet`;
   const versions = new Set(relay.archives.map((archive) => archive.version ?? 'an old file'));
-  return versions.size === 0 ? 'holds nothing yet' : `holds ${[...versions].join(', ')}`;
+  return versions.size === 0 ? 'nothing cached yet' : `cached: ${[...versions].join(', ')}`;
 }

@@ -21,7 +21,7 @@ export function ReleaseTabs({
           label,
           to: `/releases?distribution=${id}`,
         })),
-        { id: 'artifacts', label: 'Fetched for hosts', to: '/artifacts' },
+        { id: 'artifacts', label: 'Artifacts', to: '/artifacts' },
       ]}
     />
   );

@@ -57,7 +57,7 @@ function RolloutLine({ rollout }: { rollout: RolloutSummary }) {
           )}
         </span>
         <SplitBar
-          label={`Agents of ${rollout.fleetName}`}
+          label={`Agents in ${rollout.fleetName}`}
           segments={targetSegments(rollout.counts)}
           legend={false}
         />

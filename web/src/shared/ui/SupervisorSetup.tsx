@@ -12,15 +12,11 @@ export function SupervisorSettings() {
   return (
     <>
       <p>
-        Install the OpAMP supervisor beside the collector, give it this file and an enrollment token
-        in the place of <code>ENROLLMENT_TOKEN</code>. <code>myriarchd dev</code> prints its token
-        when it starts.
+        Install the OpAMP supervisor next to the collector and give it this file, replacing{' '}
+        <code>ENROLLMENT_TOKEN</code> with your token. <code>myriarchd dev</code> prints one at
+        startup.
       </p>
-      <QueryState
-        query={info}
-        what="the address of the server"
-        skeleton={<Skeleton height={320} />}
-      >
+      <QueryState query={info} what="the server address" skeleton={<Skeleton height={320} />}>
         {(data) => <Snippet text={supervisorConfig(data.opampEndpoint)} label="supervisor.yaml" />}
       </QueryState>
     </>
