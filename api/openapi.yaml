@@ -410,14 +410,19 @@ paths:
           in: query
           description: A field, with a leading dash for descending; state puts the worst first
           schema: {type: string, default: hostname}
+        - {$ref: "#/components/parameters/format"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}
       responses:
         "200":
-          description: One page
+          description: One page, or all of them as a file
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AgentSummaryPage"}
+            text/csv:
+              schema: {type: string}
+            application/x-ndjson:
+              schema: {type: string}
         default: {$ref: "#/components/responses/Problem"}
   /agents/facets:
     get:
@@ -1052,6 +1057,10 @@ paths:
       tags: [gitops]
       summary: Recent syncs, newest first
       parameters:
+        - name: object
+          in: query
+          description: Only syncs that changed this object, such as `Blueprint/base`
+          schema: {type: string, maxLength: 300}
         - name: after
           in: query
           description: >-
@@ -1112,6 +1121,7 @@ paths:
     post:
       operationId: planGitOpsRevision
       x-permission: gitops:sync
+      x-fleet-scoped: true
       x-max-body: 16777216
       tags: [gitops]
       summary: What a revision would do to the agents that there are
@@ -1119,6 +1129,7 @@ paths:
         Holds every agent against a revision that does not rule, and changes nothing. The revision is a
         branch of the configured repository, or files that come with the request. One that is not valid
         is answered with its issues. One plan at a time: others are refused with too_many_requests.
+        The caller must be able to see all fleets, because a revision can match any agent.
       requestBody:
         required: true
         content:
@@ -1378,14 +1389,19 @@ paths:
           in: query
           description: By wave, or what moves first and what is over last
           schema: {type: string, enum: [wave, activity], default: wave}
+        - {$ref: "#/components/parameters/format"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}
       responses:
         "200":
-          description: One page
+          description: One page, or all of them as a file
           content:
             application/json:
               schema: {$ref: "#/components/schemas/RolloutTargetPage"}
+            text/csv:
+              schema: {type: string}
+            application/x-ndjson:
+              schema: {type: string}
         default: {$ref: "#/components/responses/Problem"}
   /rollouts/{id}/timeline:
     get:
@@ -1792,10 +1808,7 @@ paths:
           in: query
           description: Only events that came since the one with this id
           schema: {type: integer, format: int64, minimum: 0, default: 0}
-        - name: format
-          in: query
-          description: Overrides the header Accept, for links
-          schema: {type: string, enum: [json, csv, ndjson]}
+        - {$ref: "#/components/parameters/format"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}
       responses:
@@ -1968,6 +1981,13 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
   parameters:
+    format:
+      name: format
+      in: query
+      description: |
+        Overrides the Accept header, for links. CSV and NDJSON contain everything that matches the
+        filters and ignore limit and offset.
+      schema: {type: string, enum: [json, csv, ndjson]}
     artifactId:
       name: id
       in: path
@@ -2338,7 +2358,7 @@ components:
       type: object
       required:
         [generatedAt, agents, versions, outdated, configSync, fleets, unassigned, activeRollouts,
-         gitops, facets, troubles, gitopsStatus]
+         gitops, facets, troubles, gitopsStatus, server, expiringTokens]
       properties:
         generatedAt: {type: string, format: date-time}
         agents: {$ref: "#/components/schemas/AgentCounts"}
@@ -2365,6 +2385,25 @@ components:
         gitopsStatus:
           description: The same as /gitops/status
           $ref: "#/components/schemas/GitOpsSyncStatus"
+        server:
+          description: The same as /system/info
+          $ref: "#/components/schemas/SystemInfo"
+        latestRelease:
+          description: The latest stable collector release, when one is known
+          $ref: "#/components/schemas/ReleaseSummary"
+        expiringTokens:
+          type: array
+          description: |
+            API and enrollment tokens that have been used and expire within 14 days, the soonest
+            first; at most 20. Empty unless the caller manages tokens.
+          items: {$ref: "#/components/schemas/ExpiringToken"}
+    ExpiringToken:
+      type: object
+      required: [id, name, expiresAt]
+      properties:
+        id: {type: string, format: uuid}
+        name: {type: string}
+        expiresAt: {type: string, format: date-time}
     SharedTrouble:
       type: object
       description: Collectors that have the same trouble for the same reason

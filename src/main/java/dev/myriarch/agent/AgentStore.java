@@ -26,6 +26,9 @@ public interface AgentStore {
 
     AgentPage list(AgentQuery query);
 
+    /** Every agent that matches, in the order of the query, regardless of its page. */
+    List<AgentId> matching(AgentQuery query);
+
     /** Every version that collectors report, each once. */
     List<String> collectorVersions();
 

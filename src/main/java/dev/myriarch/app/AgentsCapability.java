@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /** Shows the agents and does what operators ask of them. */
 final class AgentsCapability implements Capability {
-    private static final String DISTRIBUTION = "otelcol-contrib";
+    static final String DISTRIBUTION = "otelcol-contrib";
     private static final Duration GAUGES = Duration.ofSeconds(30);
 
     /** A crowd that comes back makes thousands of changes in this time, which are read quickly. */

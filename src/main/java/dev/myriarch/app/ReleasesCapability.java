@@ -2,11 +2,13 @@ package dev.myriarch.app;
 
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.pg.PrincipalNamesPg;
+import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.cluster.Job;
 import dev.myriarch.cluster.JobRunner;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.Operation;
+import dev.myriarch.gen.ReleaseSummaryDto;
 import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.metrics.Counter;
@@ -31,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Looks for new releases and says what they mean for the fleets. */
@@ -134,6 +137,10 @@ final class ReleasesCapability implements Capability {
                 behind.stream().map(FleetsBehind.Behind::fleet).toList(),
                 behind.stream().mapToLong(each -> each.fleet().agents()).sum(),
                 behind.stream().map(FleetsBehind.Behind::updatable).toList());
+    }
+
+    Optional<ReleaseSummaryDto> latestCollector(SemanticVersion version) {
+        return handlers.summaryOfLatest(AgentsCapability.DISTRIBUTION, version);
     }
 
     @Override

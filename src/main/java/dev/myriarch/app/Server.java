@@ -78,6 +78,13 @@ final class Server {
         AgentsCapability agents =
                 new AgentsCapability(core, rollouts, readOnly.readOnly(), opamp.redactor());
         FleetsCapability fleets = new FleetsCapability(core, agents, rollouts);
+        ReleasesCapability releases =
+                new ReleasesCapability(
+                        settings.releases(),
+                        core,
+                        rollouts.fleetsBehind(),
+                        notifications::tellOfReleases,
+                        components);
         List<Capability> capabilities =
                 List.of(
                         auth,
@@ -91,12 +98,7 @@ final class Server {
                         artifacts,
                         install,
                         readOnly,
-                        new ReleasesCapability(
-                                settings.releases(),
-                                core,
-                                rollouts.fleetsBehind(),
-                                notifications::tellOfReleases,
-                                components),
+                        releases,
                         notifications,
                         new AuditCapability(core),
                         new EvidenceCapability(core, settings.signingKey()),
@@ -107,7 +109,8 @@ final class Server {
                                 settings,
                                 core,
                                 readOnly::current,
-                                new SystemCapability.Sources(agents, fleets, rollouts, gitops)));
+                                new SystemCapability.Sources(
+                                        agents, fleets, rollouts, gitops, releases)));
         new Endpoints(settings, core, clients)
                 .mount(listener, auth.filter(), capabilities, opamp.server().handler());
         capabilities.forEach(capability -> capability.start(jobs));

@@ -1,7 +1,9 @@
 package dev.myriarch.app;
 
+import dev.myriarch.auth.pg.ExpiringTokensPg;
 import dev.myriarch.base.CoalescedByKey;
 import dev.myriarch.domain.FleetScope;
+import dev.myriarch.gen.ExpiringTokenDto;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.ReadOnlyDto;
 import dev.myriarch.http.ApiHandler;
@@ -10,6 +12,7 @@ import dev.myriarch.system.api.SavedFilterHandlers;
 import dev.myriarch.system.api.SystemHandlers;
 import dev.myriarch.system.pg.SavedFilterStorePg;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +32,8 @@ final class SystemCapability implements Capability {
             AgentsCapability agents,
             FleetsCapability fleets,
             RolloutCapability rollouts,
-            GitopsCapability gitops) {}
+            GitopsCapability gitops,
+            ReleasesCapability releases) {}
 
     SystemCapability(
             ServerSettings settings, Core core, Supplier<ReadOnlyDto> readOnly, Sources sources) {
@@ -51,11 +55,20 @@ final class SystemCapability implements Capability {
                                 shared(sources.agents()::collectors),
                                 shared(sources.agents()::troubles),
                                 sources.agents()::newestRelease,
+                                sources.releases()::latestCollector,
+                                () -> expiringTokens(core),
                                 shared(sources.fleets()::counts),
                                 sources.rollouts()::live,
                                 sources.gitops().overview()::status),
                         core.clock());
         filters = new SavedFilterHandlers(new SavedFilterStorePg(core.database()), core.clock());
+    }
+
+    private static List<ExpiringTokenDto> expiringTokens(Core core) {
+        ExpiringTokensPg tokens = new ExpiringTokensPg(core.database());
+        return tokens.list(core.clock().instant()).stream()
+                .map(token -> new ExpiringTokenDto(token.id(), token.name(), token.expiresAt()))
+                .toList();
     }
 
     /** People of a team see the same fleets, so those who ask at once share the answer. */

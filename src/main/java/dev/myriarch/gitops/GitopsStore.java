@@ -58,9 +58,10 @@ public interface GitopsStore {
     /**
      * The newest syncs first.
      *
+     * @param changed only syncs that changed all the objects with these keys
      * @param after only what follows this one in the list; it does not change the total
      */
-    SyncPage syncs(Optional<Long> after, int limit, int offset);
+    SyncPage syncs(List<String> changed, Optional<Long> after, int limit, int offset);
 
     /**
      * @param total how many there are on all pages

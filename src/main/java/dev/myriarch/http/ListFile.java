@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A list of any length as a file, which is made while it is sent. */
@@ -22,6 +24,9 @@ public final class ListFile {
 
     /** Also what separates cells where a spreadsheet has other habits. */
     private static final String QUOTED = ",;\t\"\r\n";
+
+    /** Items that are read at once: little memory, and few statements. */
+    public static final int PIECE = 500;
 
     private ListFile() {}
 
@@ -61,6 +66,36 @@ public final class ListFile {
                 Map.of(
                         "Content-Disposition",
                         "attachment; filename=\"%s.%s\"".formatted(name, format.extension())));
+    }
+
+    /**
+     * For lists whose order changes while they are sent, where paging would skip and repeat items.
+     * The keys fix the order; an item that is gone when its turn comes is left out.
+     */
+    public static <K> Items byKeys(
+            List<K> keys,
+            BooleanSupplier stillAllowed,
+            Function<List<K>, Map<K, Value.Mapping>> read) {
+        return taker -> {
+            for (int from = 0; from < keys.size(); from += PIECE) {
+                requireAllowed(stillAllowed);
+                List<K> piece = keys.subList(from, Math.min(keys.size(), from + PIECE));
+                Map<K, Value.Mapping> items = read.apply(piece);
+                for (K key : piece) {
+                    Value.Mapping item = items.get(key);
+                    if (item != null) {
+                        taker.take(item);
+                    }
+                }
+            }
+        };
+    }
+
+    /** Call before each piece: a slow client may take hours, and lose its access meanwhile. */
+    public static void requireAllowed(BooleanSupplier stillAllowed) throws IOException {
+        if (!stillAllowed.getAsBoolean()) {
+            throw new EndedEarlyException("the credential of the caller ended, or allows less now");
+        }
     }
 
     /** RFC 4180. */

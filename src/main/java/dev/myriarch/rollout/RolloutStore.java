@@ -50,6 +50,12 @@ public interface RolloutStore {
 
     TargetPage targets(RolloutId id, TargetQuery query);
 
+    /** The agents of all targets that match, in the order of the query, regardless of its page. */
+    List<AgentId> matching(RolloutId id, TargetQuery query);
+
+    /** The targets of these agents, in no particular order. */
+    List<RolloutTarget> targetsOf(RolloutId id, Collection<AgentId> agents);
+
     /**
      * The newest target of each of these agents in a rollout of this fleet and kind; none where it
      * has none. Other fleets that an agent was in meanwhile do not count.

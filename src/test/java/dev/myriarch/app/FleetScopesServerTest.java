@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.base.Value;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.AgentKind;
+import dev.myriarch.gen.ExpiringTokenDto;
 import dev.myriarch.gen.Operation;
+import dev.myriarch.gen.OverviewStatsDto;
 import dev.myriarch.gen.Parameter;
 import dev.myriarch.json.Json;
 import dev.myriarch.release.Release;
@@ -350,6 +353,71 @@ final class FleetScopesServerTest {
                 .isEqualTo(3);
         assertThat(everythingRead(tells)).isEqualTo(before);
         assertThat(tells).isEmpty();
+    }
+
+    @Test
+    void aPlanNeedsReadAccessToAllFleets() throws Exception {
+        String takeover =
+                SHARED
+                        + "---\n"
+                        + OBJECTS.replace("site.id: NAME", "site.id: " + HIDDEN)
+                                .replace("NAME", OPEN);
+        String body =
+                "{\"files\":[{\"path\":\"open.yaml\",\"content\":%s}]}"
+                        .formatted(Json.write(Value.of(takeover)));
+        String path = "/gitops/actions/plan";
+
+        HttpResponse<String> denied = send("POST", path, limited, FORMATS.getFirst(), body);
+        assertThat(denied.statusCode()).isEqualTo(403);
+        assertThat(denied.body()).contains("--read-all").doesNotContain(HIDDEN);
+
+        HttpResponse<String> plan =
+                send("POST", path, token("{\"changes\":[\"open\"]}"), FORMATS.getFirst(), body);
+        assertThat(plan.statusCode()).as(plan.body()).isEqualTo(200);
+        assertThat(plan.body()).contains(HIDDEN);
+    }
+
+    @Test
+    void theOverviewWarnsOnlyAdministratorsOfTokensThatExpire() throws Exception {
+        String admin = server.credentials().apiToken().reveal();
+        for (String table : List.of("api_tokens", "enrollment_tokens")) {
+            boolean isApi = table.equals("api_tokens");
+            for (String name : List.of("due", "later", "unused", "revoked", "expired")) {
+                String body =
+                        "{\"name\":\"%s\"%s}".formatted(name, isApi ? ",\"role\":\"viewer\"" : "");
+                assertThat(
+                                send(
+                                                "POST",
+                                                isApi ? "/tokens" : "/enrollment-tokens",
+                                                admin,
+                                                FORMATS.getFirst(),
+                                                body)
+                                        .statusCode())
+                        .isEqualTo(201);
+            }
+            String age =
+                    """
+                    UPDATE %s SET
+                      expires_at = now() + interval '1 day'
+                        * CASE name WHEN 'later' THEN 15 WHEN 'expired' THEN -1 ELSE 13 END,
+                      last_used_at = CASE WHEN name <> 'unused' THEN now() END,
+                      revoked_at = CASE WHEN name = 'revoked' THEN now() END
+                    WHERE name IN ('due', 'later', 'unused', 'revoked', 'expired')
+                    """
+                            .formatted(table);
+            assertThat(DATABASE.database().update(age, Jdbc.Binder.NONE)).isEqualTo(5);
+        }
+
+        assertThat(overview(admin).expiringTokens())
+                .extracting(ExpiringTokenDto::name)
+                .containsExactly("due", "due");
+        assertThat(overview(limited).expiringTokens()).isEmpty();
+        assertThat(overview(limited).latestRelease().orElseThrow().breakingCount()).isEqualTo(1);
+    }
+
+    private static OverviewStatsDto overview(String token) throws Exception {
+        return OverviewStatsDto.read(
+                Json.read(send("GET", "/stats/overview", token, FORMATS.getFirst(), "").body()));
     }
 
     @Test

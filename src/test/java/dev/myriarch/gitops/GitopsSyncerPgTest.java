@@ -120,7 +120,7 @@ final class GitopsSyncerPgTest {
         }
 
         assertThat(writes).containsExactly(1, 12, 23);
-        assertThat(store.syncs(Optional.empty(), 100, 0).items())
+        assertThat(store.syncs(List.of(), Optional.empty(), 100, 0).items())
                 .extracting(GitopsStore.SyncRecord::result)
                 .containsExactly(SyncResult.UNCHANGED, SyncResult.APPLIED);
     }
@@ -140,7 +140,7 @@ final class GitopsSyncerPgTest {
         database.setAway(false);
         syncer.sync();
         assertThat(store.status().state()).isEqualTo("ok");
-        assertThat(store.syncs(Optional.empty(), 1, 0).items())
+        assertThat(store.syncs(List.of(), Optional.empty(), 1, 0).items())
                 .extracting(sync -> sync.commit().orElseThrow().author())
                 .containsExactly("Ada");
     }
@@ -188,7 +188,7 @@ final class GitopsSyncerPgTest {
         }
 
         assertThat(bus.events).containsExactly(new BusEvent.GitopsSynced("r1", false));
-        assertThat(store.syncs(Optional.empty(), 10, 0).total()).isEqualTo(1);
+        assertThat(store.syncs(List.of(), Optional.empty(), 10, 0).total()).isEqualTo(1);
         assertThat(store.status().issues()).hasSize(1);
     }
 
@@ -343,7 +343,7 @@ final class GitopsSyncerPgTest {
                                         .startsWith("the revision deletes the only fleet: "));
         assertThat(active.current().map(Snapshot::revision)).hasValue("r1");
         assertThat(store.status().unconfirmed()).hasValue("r2");
-        assertThat(store.syncs(Optional.empty(), 1, 0).items())
+        assertThat(store.syncs(List.of(), Optional.empty(), 1, 0).items())
                 .extracting(GitopsStore.SyncRecord::result)
                 .containsExactly(SyncResult.HELD_BACK);
         assertThat(store.status().state()).isEqualTo("error");

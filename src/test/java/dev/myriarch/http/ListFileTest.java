@@ -1,11 +1,16 @@
 package dev.myriarch.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.base.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +27,25 @@ final class ListFileTest {
     @ValueSource(strings = {"=1+1", "+1", "-1", "@SUM(A1)", "＝1", "=cmd|' /C calc'!A0"})
     void noCellIsAFormula(String text) {
         assertThat(line(Value.of(text))).isEqualTo(",'" + text + ",end\r\n");
+    }
+
+    @Test
+    void piecesKeepTheOrderSkipWhatIsGoneAndStopWhenAccessEnds() {
+        List<String> keys =
+                IntStream.range(0, 3 * ListFile.PIECE).mapToObj(Integer::toString).toList();
+        List<Value.Mapping> sent = new ArrayList<>();
+        Function<String, Value.Mapping> row = key -> Value.ofTexts(Map.of("key", key));
+        ListFile.Items items =
+                ListFile.byKeys(
+                        keys,
+                        () -> sent.size() < ListFile.PIECE,
+                        piece ->
+                                piece.stream()
+                                        .filter(key -> !key.equals("0"))
+                                        .collect(Collectors.toMap(key -> key, row)));
+
+        assertThatThrownBy(() -> items.forEach(sent::add)).isInstanceOf(EndedEarlyException.class);
+        assertThat(sent).isEqualTo(keys.subList(1, 2 * ListFile.PIECE).stream().map(row).toList());
     }
 
     @Test

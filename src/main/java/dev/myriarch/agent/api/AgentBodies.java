@@ -43,6 +43,28 @@ import java.util.stream.Stream;
 
 /** Turns agents into bodies of the API. */
 final class AgentBodies {
+    /** The columns of a CSV file. */
+    static final List<String> COLUMNS =
+            List.of(
+                    "hostname",
+                    "id",
+                    "kind",
+                    "fleetName",
+                    "state",
+                    "cause",
+                    "status",
+                    "health",
+                    "configSync",
+                    "version",
+                    "targetVersion",
+                    "updater",
+                    "osType",
+                    "arch",
+                    "lastSeenAt",
+                    "firstSeenAt",
+                    "site",
+                    "labels");
+
     private AgentBodies() {}
 
     /**

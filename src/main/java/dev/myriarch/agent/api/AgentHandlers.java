@@ -13,16 +13,20 @@ import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.SharedTrouble;
 import dev.myriarch.assignment.AgentExplanation;
 import dev.myriarch.audit.AuditLog;
+import dev.myriarch.auth.Caller;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.Feed;
 import dev.myriarch.base.MyriarchException;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.base.Transactions;
+import dev.myriarch.base.Value;
 import dev.myriarch.cluster.EventBus;
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.AgentEventListDto;
 import dev.myriarch.gen.AgentFacetsDto;
+import dev.myriarch.gen.AgentSummaryDto;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.Query;
 import dev.myriarch.gen.RolloutTargetDto;
@@ -30,6 +34,8 @@ import dev.myriarch.gen.SharedTroubleDto;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
+import dev.myriarch.http.ListFile;
+import dev.myriarch.http.ListFormat;
 import dev.myriarch.redaction.SecretRedactor;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The agents as the API shows them. Thread-safe. */
@@ -169,9 +176,26 @@ public final class AgentHandlers {
     private ApiResponse list(ApiRequest request) {
         Query query = request.required(Query.class);
         Optional<SemanticVersion> newest = others.newest().get();
-        AgentPage page =
+        FleetScope fleets = VisibleAgents.fleets(request);
+        Optional<AgentQuery> wanted =
                 AgentQueries.list(query, outdated -> versions(outdated, newest))
-                        .map(each -> agents.list(each.within(VisibleAgents.fleets(request))))
+                        .map(each -> each.within(fleets));
+        ListFormat format = ListFormat.of(query.text("format"), request.header("Accept"));
+        if (format != ListFormat.JSON) {
+            List<AgentId> ids = wanted.map(agents::matching).orElse(List.of());
+            return ListFile.of(
+                    format,
+                    "agents-" + ids.size(),
+                    AgentBodies.COLUMNS,
+                    ListFile.byKeys(
+                            ids,
+                            request.attribute(Caller.class)
+                                    .map(Caller::stillValid)
+                                    .orElse(() -> true),
+                            piece -> rows(piece, fleets)));
+        }
+        AgentPage page =
+                wanted.map(agents::list)
                         .orElseGet(() ->
                                 new AgentPage(
                                         List.of(),
@@ -179,6 +203,16 @@ public final class AgentHandlers {
                                         query.integer("limit"),
                                         query.integer("offset")));
         return ApiResponse.json(AgentBodies.page(page, around(page.items())).toValue());
+    }
+
+    /** An agent may have moved to a hidden fleet since the download began. */
+    private Map<AgentId, Value.Mapping> rows(List<AgentId> ids, FleetScope fleets) {
+        List<Agent> found = agents.findBriefly(ids);
+        AgentBodies.Surroundings around = around(found);
+        return found.stream()
+                .map(agent -> AgentBodies.summary(agent, around))
+                .filter(row -> fleets.sees(row.fleetName().orElse("")))
+                .collect(Collectors.toMap(row -> new AgentId(row.id()), AgentSummaryDto::toValue));
     }
 
     private ApiResponse facets(ApiRequest request) {

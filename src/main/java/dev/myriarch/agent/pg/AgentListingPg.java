@@ -50,17 +50,28 @@ final class AgentListingPg {
      * otherwise carry every column of all agents that match.
      */
     static String pageSql(AgentQuery query, AgentFilter filter) {
-        String order = AgentFilter.order(query.sort());
-        String ids =
-                AgentFilter.listedOrder(query.sort())
-                        .map(listed ->
-                                "SELECT agent_id FROM %s WHERE %s ORDER BY %s"
-                                        .formatted(LISTING, filter.sql(), listed))
-                        .orElseGet(() ->
-                                "SELECT agents.id FROM %s WHERE %s ORDER BY %s"
-                                        .formatted(joined(filter), filter.sql(), order));
         return "SELECT %s FROM agents WHERE id = ANY (ARRAY(%s LIMIT ? OFFSET ?)) ORDER BY %s"
-                .formatted(AgentRow.LISTED_COLUMNS, ids, order);
+                .formatted(
+                        AgentRow.LISTED_COLUMNS,
+                        idsSql(query, filter),
+                        AgentFilter.order(query.sort()));
+    }
+
+    List<AgentId> matching(AgentQuery query) {
+        AgentFilter filter = AgentFilter.of(query);
+        return jdbc.list(
+                idsSql(query, filter), filter.binder(), row -> new AgentId(row.uuid("agent_id")));
+    }
+
+    private static String idsSql(AgentQuery query, AgentFilter filter) {
+        String order = AgentFilter.order(query.sort());
+        return AgentFilter.listedOrder(query.sort())
+                .map(listed ->
+                        "SELECT agent_id FROM %s WHERE %s ORDER BY %s"
+                                .formatted(LISTING, filter.sql(), listed))
+                .orElseGet(() ->
+                        "SELECT agents.id AS agent_id FROM %s WHERE %s ORDER BY %s"
+                                .formatted(joined(filter), filter.sql(), order));
     }
 
     private static String joined(AgentFilter filter) {

@@ -111,6 +111,11 @@ public final class AgentStorePg implements AgentStore {
     }
 
     @Override
+    public List<AgentId> matching(AgentQuery query) {
+        return listing.matching(query);
+    }
+
+    @Override
     public List<String> collectorVersions() {
         return listing.collectorVersions();
     }

@@ -11,7 +11,6 @@ import dev.myriarch.gen.Query;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.http.EndedEarlyException;
 import dev.myriarch.http.ListFile;
 import dev.myriarch.http.ListFormat;
 import java.io.IOException;
@@ -28,9 +27,6 @@ import java.util.stream.Collectors;
 
 /** Shows the audit log. Thread-safe. */
 public final class AuditHandlers {
-    /** Entries that are read at once for a file: little memory, and few statements. */
-    static final int PIECE = 500;
-
     private final AuditReader log;
     private final Function<Collection<String>, Map<String, String>> names;
     private final InstantSource clock;
@@ -95,19 +91,16 @@ public final class AuditHandlers {
      */
     private void all(AuditQuery query, BooleanSupplier mayGoOn, ListFile.Taker taker)
             throws IOException {
-        List<AuditEntry> piece = log.list(query, PIECE, 0);
+        List<AuditEntry> piece = log.list(query, ListFile.PIECE, 0);
         while (!piece.isEmpty()) {
-            if (!mayGoOn.getAsBoolean()) {
-                throw new EndedEarlyException(
-                        "the credential of the caller ended, or allows less now");
-            }
+            ListFile.requireAllowed(mayGoOn);
             for (var body : bodies(piece).bodies()) {
                 taker.take(body.toValue());
             }
             piece =
-                    piece.size() < PIECE
+                    piece.size() < ListFile.PIECE
                             ? List.of()
-                            : log.list(query.olderThan(piece.getLast().id()), PIECE, 0);
+                            : log.list(query.olderThan(piece.getLast().id()), ListFile.PIECE, 0);
         }
     }
 

@@ -158,7 +158,11 @@ public final class GitopsHandlers {
         int limit = query.integer("limit");
         int offset = query.integer("offset");
         GitopsStore.SyncPage page =
-                gitops.syncs(query.text("after").map(Long::valueOf), limit, offset);
+                gitops.syncs(
+                        query.text("object").stream().toList(),
+                        query.text("after").map(Long::valueOf),
+                        limit,
+                        offset);
         return ApiResponse.json(
                 new GitOpsSyncPageDto(
                                 page.items().stream().map(GitopsBodies::sync).toList(),

@@ -293,7 +293,7 @@ public final class GitopsStorePg implements GitopsStore {
     }
 
     @Override
-    public SyncPage syncs(Optional<Long> after, int limit, int offset) {
-        return StoredSyncs.page(database, after, limit, offset);
+    public SyncPage syncs(List<String> changed, Optional<Long> after, int limit, int offset) {
+        return StoredSyncs.page(database, changed, after, limit, offset);
     }
 }

@@ -29,14 +29,15 @@ final class StoredSyncs {
             SELECT count(*) AS logged FROM gitops_syncs
             WHERE result = ? AND message = ? AND at > ?
             """;
-    private static final String COUNT = "SELECT count(*) AS total FROM gitops_syncs";
+    private static final String COUNT =
+            "SELECT count(*) AS total FROM gitops_syncs WHERE changed_objects @> ?::jsonb";
     private static final String LIST =
             """
             SELECT s.id, s.at, s.revision, s.result, s.changed_objects::text AS changed_objects, s.errors,
                    s.warnings, s.message, c.author AS commit_author, c.message AS commit_message,
                    c.committed_at AS commit_time
             FROM gitops_syncs s LEFT JOIN gitops_commits c USING (revision)
-            WHERE s.id < ?
+            WHERE s.changed_objects @> ?::jsonb AND s.id < ?
             ORDER BY s.id DESC LIMIT ? OFFSET ?
             """;
 
@@ -173,13 +174,18 @@ final class StoredSyncs {
         }
     }
 
-    static SyncPage page(Jdbc jdbc, Optional<Long> after, int limit, int offset) {
-        long total = jdbc.one(COUNT, Jdbc.Binder.NONE, row -> row.bigint("total")).orElseThrow();
+    static SyncPage page(
+            Jdbc jdbc, List<String> changed, Optional<Long> after, int limit, int offset) {
+        String keys = StorableJson.write(Value.ofTexts(changed));
+        long total =
+                jdbc.one(COUNT, parameters -> parameters.json(keys), row -> row.bigint("total"))
+                        .orElseThrow();
         List<SyncRecord> items =
                 jdbc.list(
                         LIST,
                         parameters ->
                                 parameters
+                                        .json(keys)
                                         .bigint(after.orElse(Long.MAX_VALUE))
                                         .integer(limit)
                                         .integer(offset),

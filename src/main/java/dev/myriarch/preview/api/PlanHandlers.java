@@ -1,5 +1,6 @@
 package dev.myriarch.preview.api;
 
+import dev.myriarch.auth.Principal;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
 import dev.myriarch.cluster.Patience;
@@ -66,6 +67,14 @@ public final class PlanHandlers {
     }
 
     private ApiResponse plan(ApiRequest request) throws IOException {
+        // Filtering the answer would not do: the caller writes the selectors and templates, and
+        // could pull any agent into their own fleet and print its attributes.
+        if (!request.required(Principal.class).fleets().seesAll()) {
+            throw new MyriarchException(
+                    ErrorCode.FORBIDDEN,
+                    "a plan can reveal agents of any fleet, so it needs read access to all fleets;"
+                            + " use a token created with --read-all, or myrctl diff");
+        }
         GitOpsPlanRequestDto asked = GitOpsPlanRequestDto.read(request.json());
         if (asked.branch().isPresent() == asked.files().isPresent()) {
             throw new MyriarchException(

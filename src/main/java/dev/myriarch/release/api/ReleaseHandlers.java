@@ -17,6 +17,7 @@ import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.Query;
 import dev.myriarch.gen.ReleaseChangeDto;
 import dev.myriarch.gen.ReleaseDetailDto;
+import dev.myriarch.gen.ReleaseSummaryDto;
 import dev.myriarch.gen.ReleaseSummaryPageDto;
 import dev.myriarch.gen.UpdatableFleetDto;
 import dev.myriarch.gen.VersionComparisonDto;
@@ -132,6 +133,14 @@ public final class ReleaseHandlers {
                                 offset,
                                 ReleaseBodies.source(source, stores.source().load()))
                         .toValue());
+    }
+
+    /** The release that the caller knows to be the latest, as lists show it. */
+    public Optional<ReleaseSummaryDto> summaryOfLatest(
+            String distribution, SemanticVersion version) {
+        return stores.releases()
+                .find(distribution, version)
+                .map(release -> ReleaseBodies.summary(release, true));
     }
 
     private static boolean isNewest(Release release, Optional<SemanticVersion> newest) {

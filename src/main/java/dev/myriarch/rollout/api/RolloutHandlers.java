@@ -21,6 +21,8 @@ import dev.myriarch.gen.RolloutTargetPageDto;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
+import dev.myriarch.http.ListFile;
+import dev.myriarch.http.ListFormat;
 import dev.myriarch.rollout.EngineEvent;
 import dev.myriarch.rollout.EngineEvent.Requested;
 import dev.myriarch.rollout.Estimates;
@@ -197,6 +199,20 @@ public final class RolloutHandlers {
     private ApiResponse targets(ApiRequest request) {
         RolloutId id = seen(request).id();
         Query query = request.required(Query.class);
+        ListFormat format = ListFormat.of(query.text("format"), request.header("Accept"));
+        if (format != ListFormat.JSON) {
+            List<AgentId> agents = rollouts.matching(id, RolloutQueries.targets(query));
+            return ListFile.of(
+                    format,
+                    "rollout-%s-agents-%s".formatted(id, agents.size()),
+                    TargetBodies.COLUMNS,
+                    ListFile.byKeys(
+                            agents,
+                            request.attribute(Caller.class)
+                                    .map(Caller::stillValid)
+                                    .orElse(() -> true),
+                            piece -> rows(id, piece)));
+        }
         TargetPage page = rollouts.targets(id, RolloutQueries.targets(query));
         return ApiResponse.json(
                 new RolloutTargetPageDto(
@@ -205,6 +221,13 @@ public final class RolloutHandlers {
                                 query.integer("limit"),
                                 query.integer("offset"))
                         .toValue());
+    }
+
+    private Map<AgentId, Value.Mapping> rows(RolloutId id, List<AgentId> agents) {
+        return bodies(id, rollouts.targetsOf(id, agents)).stream()
+                .collect(
+                        Collectors.toMap(
+                                row -> new AgentId(row.agentId()), RolloutTargetDto::toValue));
     }
 
     private List<RolloutTargetDto> bodies(RolloutId id, List<RolloutTarget> targets) {

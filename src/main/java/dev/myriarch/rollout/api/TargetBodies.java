@@ -15,12 +15,28 @@ import dev.myriarch.rollout.RolloutStore.NumberedEvent;
 import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.Waiting;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The agents of a rollout and its timeline as the API shows them. */
 final class TargetBodies {
+    /** The columns of a CSV file. */
+    static final List<String> COLUMNS =
+            List.of(
+                    "hostname",
+                    "agentId",
+                    "wave",
+                    "status",
+                    "reason",
+                    "lastError",
+                    "fromRef",
+                    "toRef",
+                    "attempts",
+                    "startedAt",
+                    "finishedAt");
+
     private TargetBodies() {}
 
     static RolloutTargetDto target(

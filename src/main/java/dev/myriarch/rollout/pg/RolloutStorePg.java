@@ -160,6 +160,23 @@ public final class RolloutStorePg implements RolloutStore {
     }
 
     @Override
+    public List<AgentId> matching(RolloutId id, TargetQuery query) {
+        return database.list(
+                TargetSql.matching("t.agent_id", query.sort()),
+                parameters -> bind(id, query, parameters),
+                row -> new AgentId(row.uuid("agent_id")));
+    }
+
+    @Override
+    public List<RolloutTarget> targetsOf(RolloutId id, Collection<AgentId> agents) {
+        List<UUID> ids = agents.stream().map(AgentId::uuid).toList();
+        return database.list(
+                TargetSql.OF_AGENTS,
+                parameters -> parameters.uuid(id.uuid()).uuids(ids),
+                RolloutRows::target);
+    }
+
+    @Override
     public Map<AgentId, LatestTarget> latestTargets(
             String fleet, RolloutKind kind, Collection<AgentId> agents) {
         List<UUID> ids = agents.stream().map(AgentId::uuid).toList();

@@ -77,9 +77,18 @@ final class TargetSql {
                     ORDER BY t.agent_id, r.created_at DESC, r.id DESC
                     """;
 
+    static final String OF_AGENTS =
+            "SELECT "
+                    + COLUMNS
+                    + " FROM rollout_targets t WHERE t.rollout_id = ? AND t.agent_id = ANY (?)";
+
     private TargetSql() {}
 
     static String page(TargetSort sort) {
+        return matching(COLUMNS, sort) + " LIMIT ? OFFSET ?";
+    }
+
+    static String matching(String columns, TargetSort sort) {
         String order =
                 switch (sort) {
                     case WAVE -> "";
@@ -92,11 +101,11 @@ final class TargetSql {
                             """;
                 };
         return "SELECT "
-                + COLUMNS
+                + columns
                 + " FROM rollout_targets t WHERE "
                 + FILTER
                 + " ORDER BY "
                 + order
-                + " t.wave, t.host_name, t.agent_id LIMIT ? OFFSET ?";
+                + " t.wave, t.host_name, t.agent_id";
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.system.api;
 
+import dev.myriarch.auth.Principal;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.AgentCountsDto;
@@ -8,8 +9,10 @@ import dev.myriarch.gen.FacetCountDto;
 import dev.myriarch.gen.GitOpsBriefDto;
 import dev.myriarch.gen.GitOpsCommitDto;
 import dev.myriarch.gen.GitOpsSyncStatusDto;
+import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.OutdatedSummaryDto;
 import dev.myriarch.gen.OverviewStatsDto;
+import dev.myriarch.gen.SystemInfoDto;
 import dev.myriarch.gen.VersionCountDto;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +24,9 @@ final class OverviewBodies {
 
     private OverviewBodies() {}
 
-    static OverviewStatsDto stats(SystemHandlers.Overview overview, FleetScope scope, Instant now) {
+    static OverviewStatsDto stats(
+            SystemHandlers.Overview overview, Principal caller, SystemInfoDto server, Instant now) {
+        FleetScope scope = caller.fleets();
         AgentFacetsDto all = overview.agents().apply(scope);
         AgentFacetsDto collectors = overview.collectors().apply(scope);
         Optional<SemanticVersion> newest = overview.newest().get();
@@ -42,7 +47,16 @@ final class OverviewBodies {
                 gitops(gitops),
                 collectors,
                 overview.troubles().apply(scope),
-                gitops);
+                gitops,
+                server,
+                newest.flatMap(overview.release()),
+                managesTokens(caller) ? overview.expiringTokens().get() : List.of());
+    }
+
+    private static boolean managesTokens(Principal caller) {
+        return caller.fleets().seesAll()
+                && caller.role().permits(Operation.LIST_API_TOKENS.permission())
+                && caller.role().permits(Operation.LIST_ENROLLMENT_TOKENS.permission());
     }
 
     private static AgentCountsDto counts(AgentFacetsDto all) {

@@ -5,10 +5,12 @@ import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.AgentFacetsDto;
 import dev.myriarch.gen.DatabaseInfoDto;
+import dev.myriarch.gen.ExpiringTokenDto;
 import dev.myriarch.gen.FleetCountsDto;
 import dev.myriarch.gen.GitOpsSyncStatusDto;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.ReadOnlyDto;
+import dev.myriarch.gen.ReleaseSummaryDto;
 import dev.myriarch.gen.ReplicaDto;
 import dev.myriarch.gen.RolloutSummaryDto;
 import dev.myriarch.gen.SharedTroubleDto;
@@ -56,19 +58,21 @@ public final class SystemHandlers {
     public Map<Operation, ApiHandler> handlers() {
         return Map.of(
                 Operation.GET_SYSTEM_INFO,
-                request -> info(request.required(Principal.class).fleets()),
-                Operation.GET_OVERVIEW_STATS,
                 request ->
                         ApiResponse.json(
-                                OverviewBodies.stats(
-                                                overview,
-                                                request.required(Principal.class).fleets(),
-                                                clock.instant())
-                                        .toValue()));
+                                info(request.required(Principal.class).fleets()).toValue()),
+                Operation.GET_OVERVIEW_STATS,
+                request -> stats(request.required(Principal.class)));
+    }
+
+    private ApiResponse stats(Principal caller) {
+        return ApiResponse.json(
+                OverviewBodies.stats(overview, caller, info(caller.fleets()), clock.instant())
+                        .toValue());
     }
 
     /** Connections are those of agents that the caller sees. */
-    private ApiResponse info(FleetScope fleets) {
+    private SystemInfoDto info(FleetScope fleets) {
         List<Replicas.Replica> alive = replicas.alive(fleets.seen());
         // A leader that crashed keeps its mark until it is removed, so only the latest one counts.
         Optional<String> leader =
@@ -77,21 +81,18 @@ public final class SystemHandlers {
                         .max(Comparator.comparing(Replicas.Replica::heartbeatAt))
                         .map(Replicas.Replica::id);
         DatabaseVersion version = database.get();
-        return ApiResponse.json(
-                new SystemInfoDto(
-                                server.version(),
-                                server.replica(),
-                                leader,
-                                alive.stream()
-                                        .map(one ->
-                                                replica(one, leader.equals(Optional.of(one.id()))))
-                                        .toList(),
-                                server.publicUrl().toString(),
-                                server.opampEndpoint(),
-                                new DatabaseInfoDto(true, version.server(), version.schema()),
-                                server.startedAt(),
-                                readOnly.get())
-                        .toValue());
+        return new SystemInfoDto(
+                server.version(),
+                server.replica(),
+                leader,
+                alive.stream()
+                        .map(one -> replica(one, leader.equals(Optional.of(one.id()))))
+                        .toList(),
+                server.publicUrl().toString(),
+                server.opampEndpoint(),
+                new DatabaseInfoDto(true, version.server(), version.schema()),
+                server.startedAt(),
+                readOnly.get());
     }
 
     private static ReplicaDto replica(Replicas.Replica replica, boolean leader) {
@@ -118,6 +119,8 @@ public final class SystemHandlers {
             Function<FleetScope, AgentFacetsDto> collectors,
             Function<FleetScope, List<SharedTroubleDto>> troubles,
             Supplier<Optional<SemanticVersion>> newest,
+            Function<SemanticVersion, Optional<ReleaseSummaryDto>> release,
+            Supplier<List<ExpiringTokenDto>> expiringTokens,
             Function<FleetScope, List<FleetCountsDto>> fleets,
             Supplier<List<RolloutSummaryDto>> rollouts,
             Function<FleetScope, GitOpsSyncStatusDto> gitops) {}

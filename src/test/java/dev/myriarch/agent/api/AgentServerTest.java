@@ -39,6 +39,7 @@ import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRedactor;
 import dev.myriarch.testing.TestRepository;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -99,6 +100,32 @@ final class AgentServerTest {
     @AfterEach
     void stop() {
         server.close();
+    }
+
+    @Test
+    void anExportHasTheFilterAndOrderOfTheListButNoPages() throws Exception {
+        listed(2, "=cmd|calc", Map.of(), "a", 2);
+        listed(3, "edge-3", Map.of(), "a", 3);
+        listed(4, "edge-4", Map.of(), "b", 4);
+
+        HttpResponse<String> file =
+                server.get("/agents?fleet=a&sort=-lastSeenAt&limit=1", "Accept", "text/csv");
+
+        assertThat(file.body().lines().map(line -> line.substring(0, line.indexOf(','))))
+                .containsExactly("hostname", "edge-3", "'=cmd|calc");
+        assertThat(file.headers().firstValue("Content-Disposition"))
+                .hasValue("attachment; filename=\"agents-2.csv\"");
+        assertThat(
+                        server.get("/agents?format=ndjson")
+                                .body()
+                                .lines()
+                                .map(line -> AgentSummaryDto.read(Json.read(line))))
+                .hasSize(4)
+                .isEqualTo(
+                        AgentSummaryPageDto.read(Json.read(server.get("/agents").body())).items());
+        assertThat(AgentSummaryDto.class.getRecordComponents())
+                .extracting(RecordComponent::getName)
+                .containsAll(AgentBodies.COLUMNS);
     }
 
     @Test

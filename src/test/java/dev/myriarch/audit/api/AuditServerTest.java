@@ -25,6 +25,7 @@ import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiFilter;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiResponse;
+import dev.myriarch.http.ListFile;
 import dev.myriarch.json.Json;
 import dev.myriarch.system.api.QueryCheck;
 import dev.myriarch.testing.ApiClient;
@@ -231,7 +232,7 @@ final class AuditServerTest {
     /** More than are read at once, so that the next piece has to follow. */
     @Test
     void aFileHasAllEventsAndNoFormulas() throws Exception {
-        for (int each = 0; each <= AuditHandlers.PIECE; each++) {
+        for (int each = 0; each <= ListFile.PIECE; each++) {
             add(AuditAction.LOGIN, "system", "=HYPERLINK(\"http://x\")", Map.of());
         }
         add(AuditAction.LOGOUT, "system", "", Map.of());
@@ -241,18 +242,18 @@ final class AuditServerTest {
 
         assertThat(csv.headers().firstValue("Content-Disposition"))
                 .contains("attachment; filename=\"audit-2026-01-31.csv\"");
-        assertThat(csv.body().lines()).hasSize(AuditHandlers.PIECE + 2);
+        assertThat(csv.body().lines()).hasSize(ListFile.PIECE + 2);
         assertThat(csv.body().lines().skip(1))
                 .allMatch(line -> line.contains(",\"'=HYPERLINK(\"\"http://x\"\")\","));
         assertThat(lines.body().lines())
-                .hasSize(AuditHandlers.PIECE + 2)
+                .hasSize(ListFile.PIECE + 2)
                 .allSatisfy(
                         line -> assertThat(AuditEventDto.read(Json.read(line)).id()).isPositive());
     }
 
     @Test
     void aFileEndsWithTheCredentialOfItsReader() {
-        IntStream.range(0, AuditHandlers.PIECE + 1)
+        IntStream.range(0, ListFile.PIECE + 1)
                 .forEach(_ -> add(AuditAction.LOGIN, "system", "", Map.of()));
         // It counts for the first piece.
         questions.set(1);

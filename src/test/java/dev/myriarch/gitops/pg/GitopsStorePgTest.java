@@ -61,7 +61,7 @@ final class GitopsStorePgTest {
         assertThat(status.applied()).isEmpty();
         assertThat(store.applied()).isEmpty();
         assertThat(store.appliedRevision()).isEmpty();
-        assertThat(store.syncs(Optional.empty(), 10, 0).items()).isEmpty();
+        assertThat(store.syncs(List.of(), Optional.empty(), 10, 0).items()).isEmpty();
     }
 
     @Test
@@ -70,15 +70,24 @@ final class GitopsStorePgTest {
         assertThat(apply("r2", TWO)).containsExactly("RolloutPolicy/p", "RolloutPolicy/q");
         assertThat(apply("r3", TWO)).isEmpty();
         assertThat(apply("r4", ONE)).containsExactly("RolloutPolicy/p", "RolloutPolicy/q");
-        assertThat(store.syncs(Optional.empty(), 10, 0).items())
+        assertThat(store.syncs(List.of(), Optional.empty(), 10, 0).items())
                 .extracting(sync -> sync.commit().orElseThrow().sha())
                 .containsExactly("r4", "r3", "r2", "r1");
-        assertThat(store.syncs(Optional.empty(), 2, 3).items()).hasSize(1);
-        assertThat(store.syncs(Optional.empty(), 2, 3).total()).isEqualTo(4);
-        long second = store.syncs(Optional.empty(), 2, 0).items().getLast().id();
-        assertThat(store.syncs(Optional.of(second), 10, 0).items())
-                .isEqualTo(store.syncs(Optional.empty(), 10, 2).items());
-        assertThat(store.syncs(Optional.empty(), 1, 0).items().getFirst().changedObjects())
+        assertThat(store.syncs(List.of(), Optional.empty(), 2, 3).items()).hasSize(1);
+        assertThat(store.syncs(List.of(), Optional.empty(), 2, 3).total()).isEqualTo(4);
+        var ofOne = store.syncs(List.of("RolloutPolicy/q"), Optional.empty(), 10, 0);
+        assertThat(ofOne.items())
+                .extracting(sync -> sync.commit().orElseThrow().sha())
+                .containsExactly("r4", "r2");
+        assertThat(ofOne.total()).isEqualTo(2);
+        long second = store.syncs(List.of(), Optional.empty(), 2, 0).items().getLast().id();
+        assertThat(store.syncs(List.of(), Optional.of(second), 10, 0).items())
+                .isEqualTo(store.syncs(List.of(), Optional.empty(), 10, 2).items());
+        assertThat(
+                        store.syncs(List.of(), Optional.empty(), 1, 0)
+                                .items()
+                                .getFirst()
+                                .changedObjects())
                 .containsExactly("RolloutPolicy/p", "RolloutPolicy/q");
     }
 
@@ -137,11 +146,14 @@ final class GitopsStorePgTest {
     @Test
     void remarksAreNoWarningsOfASync() {
         store.apply(ONE.snapshot("r1"), ONE.files(), List.of(WARNING, REMARK, REMARK), NOW);
-        assertThat(store.syncs(Optional.empty(), 1, 0).items().getFirst().warnings()).isEqualTo(1);
+        assertThat(store.syncs(List.of(), Optional.empty(), 1, 0).items().getFirst().warnings())
+                .isEqualTo(1);
         assertThat(store.status().issues()).hasSize(3);
         store.recordInvalid("r2", List.of(error(), REMARK), NOW.plusSeconds(1));
-        assertThat(store.syncs(Optional.empty(), 1, 0).items().getFirst().errors()).isEqualTo(1);
-        assertThat(store.syncs(Optional.empty(), 1, 0).items().getFirst().warnings()).isZero();
+        assertThat(store.syncs(List.of(), Optional.empty(), 1, 0).items().getFirst().errors())
+                .isEqualTo(1);
+        assertThat(store.syncs(List.of(), Optional.empty(), 1, 0).items().getFirst().warnings())
+                .isZero();
     }
 
     @Test
@@ -163,8 +175,10 @@ final class GitopsStorePgTest {
         assertThat(store.status().applied()).map(Commit::sha).hasValue("r1");
         assertThat(store.status().latest()).map(Commit::sha).hasValue("r2");
         assertThat(store.status().issues()).hasSize(2);
-        assertThat(store.syncs(Optional.empty(), 1, 0).items().getFirst().errors()).isEqualTo(1);
-        assertThat(store.syncs(Optional.empty(), 1, 0).items().getFirst().warnings()).isEqualTo(1);
+        assertThat(store.syncs(List.of(), Optional.empty(), 1, 0).items().getFirst().errors())
+                .isEqualTo(1);
+        assertThat(store.syncs(List.of(), Optional.empty(), 1, 0).items().getFirst().warnings())
+                .isEqualTo(1);
 
         store.recordFailed("gone", NOW.plusSeconds(2));
         assertThat(store.status().message()).isEqualTo("gone");
@@ -194,7 +208,7 @@ final class GitopsStorePgTest {
         }
         store.recordFailed("other", NOW.plus(Duration.ofMinutes(90)));
 
-        assertThat(store.syncs(Optional.empty(), 100, 0).items())
+        assertThat(store.syncs(List.of(), Optional.empty(), 100, 0).items())
                 .extracting(sync -> sync.result().text() + " " + sync.message())
                 .containsExactlyInAnyOrder(
                         "applied ",

@@ -12,6 +12,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.evidence.Envelope;
 import dev.myriarch.evidence.SigningKey;
 import dev.myriarch.gen.Operation;
+import dev.myriarch.gen.RolloutTargetDto;
 import dev.myriarch.gen.WaitingDto;
 import dev.myriarch.http.ApiFilter;
 import dev.myriarch.http.ApiHandler;
@@ -26,6 +27,7 @@ import dev.myriarch.system.api.QueryCheck;
 import dev.myriarch.testing.ApiServer;
 import dev.myriarch.testing.TestRedactor;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -212,6 +214,26 @@ final class RolloutServerTest {
         Value one = get(path() + "/targets?agent=" + FleetInDatabase.id(3));
         assertThat(text(one, "items.0.hostname")).isEqualTo("host-3");
         assertThat(server.get(path() + "/targets?agent=3").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void targetsAreExportedWithTheirFilterButWithoutPages() throws Exception {
+        change();
+
+        assertThat(
+                        server.get(path() + "/targets?format=csv&limit=1")
+                                .body()
+                                .lines()
+                                .map(line -> line.substring(0, line.indexOf(','))))
+                .containsExactly("hostname", "host-1", "host-2", "host-3", "host-4");
+        assertThat(
+                        server.get(path() + "/targets?wave=0&sort=activity", "Accept", "text/csv")
+                                .body())
+                .hasLineCount(2)
+                .contains(",0,waiting_window,");
+        assertThat(RolloutTargetDto.class.getRecordComponents())
+                .extracting(RecordComponent::getName)
+                .containsAll(TargetBodies.COLUMNS);
     }
 
     @Test

@@ -132,6 +132,8 @@ final class SystemHandlersTest {
                                                         new FacetCountDto("0.149.0", 1))),
                                 _ -> List.of(),
                                 () -> SemanticVersion.parse("0.150.0"),
+                                _ -> Optional.empty(),
+                                List::of,
                                 _ -> List.of(),
                                 List::of,
                                 _ ->
