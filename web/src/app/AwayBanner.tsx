@@ -17,7 +17,7 @@ function Away({ since }: { since: number }) {
   const { zone } = usePreferences();
   if (useSeconds() - since < PATIENCE_MILLIS) return null;
   return (
-    <div className={styles.banner} role="status">
+    <div className={styles.banner} role="status" data-server-away>
       <Icon name="offline" />
       <span>
         <strong>Can't reach the server.</strong> Connection lost at {clockText(since, zone)}.

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useCan } from '../shared/api/permissions';
-import { READ_ONLY_PERMISSION, systemInfoQuery, useReadOnly } from '../shared/api/queries/system';
+import { READ_ONLY_PERMISSION, statsQuery, useReadOnly } from '../shared/api/queries/system';
 import { Button } from '../shared/ui/Button';
 import { Icon } from '../shared/ui/Icon';
 import { Time } from '../shared/ui/Time';
@@ -8,7 +8,7 @@ import styles from './Banner.module.css';
 
 /** Says on every page that no agent is changed, since when and why; there the switch ends too. */
 export function ReadOnlyBanner() {
-  const state = useQuery(systemInfoQuery).data?.readOnly;
+  const state = useQuery(statsQuery).data?.server.readOnly;
   const permitted = useCan(READ_ONLY_PERMISSION);
   const allow = useReadOnly();
   if (!state?.enabled) return null;

@@ -258,7 +258,7 @@ function fleetSummary(state, fleet) {
   };
 }
 
-/** @param {State} state @returns {Stats} */
+/** @param {State} state @returns {Omit<Stats, 'server' | 'expiringTokens'>} */
 function stats(state) {
   /** @type {Map<string, Stats['troubles'][number]>} */
   const troubles = new Map();
@@ -328,6 +328,25 @@ export function createFakeApi(options = {}) {
   const streams = new Set();
   /** @type {import('../../src/shared/api/types').SystemInfo['readOnly']} */
   let readOnly = { enabled: false };
+
+  const systemInfo = () => ({
+    version: '0.1.0',
+    replicaId: 'myriarch-1',
+    leaderId: 'myriarch-0',
+    database: { ok: true, serverVersion: '17.7', migrationVersion: 25 },
+    publicUrl: 'https://fleet.example.net',
+    opampEndpoint: 'wss://fleet.example.net/v1/opamp',
+    startedAt: ago(86_400_000),
+    replicas: ['myriarch-0', 'myriarch-1'].map((id, index) => ({
+      id,
+      version: '0.1.0',
+      isLeader: index === 0,
+      connections: index === 0 ? 84 : 43,
+      startedAt: ago(86_400_000),
+      lastHeartbeatAt: ago(1500),
+    })),
+    readOnly,
+  });
 
   /** @param {string} event @param {object} data */
   function broadcast(event, data) {
@@ -432,27 +451,13 @@ export function createFakeApi(options = {}) {
       case 'DELETE enrollment-tokens':
         return undefined;
       case 'GET system':
-        return {
-          version: '0.1.0',
-          replicaId: 'myriarch-1',
-          leaderId: 'myriarch-0',
-          database: { ok: true, serverVersion: '17.7', migrationVersion: 25 },
-          publicUrl: 'https://fleet.example.net',
-          opampEndpoint: 'wss://fleet.example.net/v1/opamp',
-          startedAt: ago(86_400_000),
-          replicas: ['myriarch-0', 'myriarch-1'].map((id, index) => ({
-            id,
-            version: '0.1.0',
-            isLeader: index === 0,
-            connections: index === 0 ? 84 : 43,
-            startedAt: ago(86_400_000),
-            lastHeartbeatAt: ago(1500),
-          })),
-          readOnly,
-        };
+        return systemInfo();
       case 'GET stats':
         return {
           ...stats(state),
+          server: systemInfo(),
+          latestRelease: releases.list().items[0],
+          expiringTokens: [{ id: 'deploy', name: 'deploy', expiresAt: ago(-3 * 86_400_000) }],
           activeRollouts: listRollouts(rollouts, new URLSearchParams('active=true')).items,
         };
       case 'GET fleets': {

@@ -60,7 +60,7 @@ export function keysOf(message: LiveMessage): readonly QueryKey[] {
     case 'stats.changed':
       return [systemKeys.stats];
     case 'system.changed':
-      return [systemKeys.info, rolloutKeys.all, agentKeys.details]; // what may be done to them
+      return [systemKeys.info, systemKeys.stats, rolloutKeys.all, agentKeys.details]; // what may be done to them
     case 'audit.recorded':
       return [auditKeys.live];
     case 'resync':

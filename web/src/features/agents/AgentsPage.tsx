@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
+import { operationUrl } from '../../shared/api/client';
 import { agentFacetsQuery, agentListQuery } from '../../shared/api/queries/agents';
 import type { AgentPage } from '../../shared/api/types';
 import { announce } from '../../shared/lib/announce';
@@ -71,9 +72,18 @@ export default function AgentsPage() {
         title="Agents"
         note={total === undefined ? ' ' : plural(total, 'agent')}
         actions={
-          <Link className={styles.add} to="/install">
-            Add a host
-          </Link>
+          <>
+            <a
+              className={styles.add}
+              href={operationUrl('/agents', {}, { ...query, format: 'csv' })}
+              download
+            >
+              Export CSV
+            </a>
+            <Link className={styles.add} to="/install">
+              Add a host
+            </Link>
+          </>
         }
       />
       <FilterBar filter={filter} onChange={change}>

@@ -31,7 +31,9 @@ describe('artifacts', () => {
         .getAllByRole('listitem')
         .map((row) => row.textContent),
     ).toEqual([
-      expect.stringMatching(/store-0042.*Ready.*cached: 0\.162\.0.*2\.2 GB served, 117 MB downloaded/),
+      expect.stringMatching(
+        /store-0042.*Ready.*cached: 0\.162\.0.*2\.2 GB served, 117 MB downloaded/,
+      ),
       expect.stringMatching(/store-0043.*Offline.*nothing cached yet/),
     ]);
   });

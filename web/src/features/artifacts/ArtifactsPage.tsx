@@ -12,6 +12,7 @@ import { Button } from '../../shared/ui/Button';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { ErrorNotice } from '../../shared/ui/ErrorNotice';
 import { Hash } from '../../shared/ui/Hash';
+import { History } from '../../shared/ui/History';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
@@ -67,6 +68,7 @@ export default function ArtifactsPage() {
           </QueryState>
         </Panel>
         <RelaysPanel />
+        <History about={{ targetType: 'artifact' }} />
       </div>
       {fetching && <FetchDialog onClose={() => setFetching(false)} />}
     </>

@@ -23,7 +23,7 @@ describe('blueprints', () => {
     const parameters = screen.getByRole('region', { name: 'Parameters' });
     expect(within(parameters).getByText('5 to 90')).toBeTruthy();
 
-    fireEvent.change(screen.getByLabelText(/^Attributes/), {
+    fireEvent.change(screen.getByLabelText(/^Attribute overrides/), {
       target: { value: 'os.type=linux\nenv: staging' },
     });
     fireEvent.change(screen.getByLabelText('Parameter overrides'), {

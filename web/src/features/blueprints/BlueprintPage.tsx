@@ -12,6 +12,7 @@ import { FileLink } from '../../shared/ui/FileLink';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
+import { SyncsPanel } from '../../shared/ui/SyncsPanel';
 import styles from './Blueprints.module.css';
 import { IssueList } from './IssueList';
 import { NameLinks } from './NameLinks';
@@ -61,6 +62,7 @@ function BlueprintView({ detail }: { detail: BlueprintDetail }) {
       <Users detail={detail} />
       <ParametersPanel parameters={detail.parameters} own={detail.blueprint.name} />
       <PreviewPanel detail={detail} />
+      <SyncsPanel object={`Blueprint/${detail.blueprint.name}`} className={styles.wide} />
     </div>
   );
 }

@@ -21,6 +21,7 @@ import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { RolloutList } from '../../shared/ui/RolloutList';
 import { SplitBar } from '../../shared/ui/SplitBar';
+import { SyncsPanel } from '../../shared/ui/SyncsPanel';
 import styles from './FleetPage.module.css';
 import { VersionPanel } from './VersionPanel';
 
@@ -116,6 +117,7 @@ function FleetView({ detail }: { detail: FleetDetail }) {
           </Facts>
         </Panel>
       </div>
+      <SyncsPanel object={`Fleet/${fleet.name}`} className={styles.wide} />
       <History about={{ fleet: [fleet.name] }} className={styles.wide} />
     </div>
   );

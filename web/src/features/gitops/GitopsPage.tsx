@@ -12,14 +12,15 @@ import { Button } from '../../shared/ui/Button';
 import { ErrorNotice } from '../../shared/ui/ErrorNotice';
 import { FormDialog } from '../../shared/ui/FormDialog';
 import { GitStrip } from '../../shared/ui/GitStrip';
+import { HistoryButton } from '../../shared/ui/History';
 import { Icon } from '../../shared/ui/Icon';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
+import { SyncsPanel } from '../../shared/ui/SyncsPanel';
 import styles from './GitopsPage.module.css';
 import { IssuesPanel } from './IssuesPanel';
 import { NeverSynced } from './NeverSynced';
 import { PlanPanel } from './PlanPanel';
-import { SyncsPanel } from './SyncsPanel';
 
 export default function GitopsPage() {
   const status = useQuery(gitopsStatusQuery);
@@ -28,7 +29,12 @@ export default function GitopsPage() {
       <PageHeader
         title="GitOps"
         note={status.data?.source ? <Source status={status.data} /> : ' '}
-        actions={<SyncNow />}
+        actions={
+          <>
+            <HistoryButton name="Repository" about={{ targetType: 'repository' }} />
+            <SyncNow />
+          </>
+        }
       />
       <QueryState query={status} what="the repository status" skeleton={<Skeleton lines={8} />}>
         {(data) => <State status={data} />}

@@ -2,7 +2,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type FormEvent, useId, useState } from 'react';
 import { Link } from 'react-router';
 import { post } from '../../shared/api/client';
-import { useRefusal } from '../../shared/api/permissions';
+import { usePlanRefusal } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import type { GitopsPlan, GitopsPlanFleet, GitopsStatus } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
@@ -16,7 +16,7 @@ import styles from './PlanPanel.module.css';
 
 /** Says what a branch would do to the agents, before anybody merges it. */
 export function PlanPanel({ status }: { status: GitopsStatus }) {
-  const refused = useRefusal('gitops:sync');
+  const refused = usePlanRefusal();
   const id = useId();
   const [branch, setBranch] = useState('');
   const plan = useMutation({

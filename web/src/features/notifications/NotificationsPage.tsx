@@ -8,6 +8,7 @@ import { announceNow } from '../../shared/lib/announce';
 import { Button } from '../../shared/ui/Button';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { ErrorNotice } from '../../shared/ui/ErrorNotice';
+import { HistoryButton } from '../../shared/ui/History';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
@@ -84,9 +85,13 @@ function Channel({ channel }: { channel: ChannelInfo }) {
         >
           Send a test
         </Button>
+        <HistoryButton
+          name={channel.name}
+          about={{ targetType: 'channel', targetId: channel.name }}
+        />
         {test.isSuccess && (
           <span className={styles.quiet} role="status">
-            {test.data?.message ?? 'taken'}
+            {test.data?.message ?? 'delivered'}
           </span>
         )}
         {test.isError && <ErrorNotice error={asApiError(test.error)} />}

@@ -1,8 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { useCan } from '../../shared/api/permissions';
-import { releaseListQuery } from '../../shared/api/queries/releases';
-import { apiTokensQuery, enrollmentTokensQuery } from '../../shared/api/queries/tokens';
 import type { Stats } from '../../shared/api/types';
 import { useNow } from '../../shared/lib/clock';
 import { countText } from '../../shared/lib/numbers';
@@ -16,12 +12,12 @@ import { releaseItems } from './releaseItems';
 import { tokenItems } from './tokenItems';
 
 export function NeedsYou({ stats }: { stats: Stats }) {
-  const releases = useQuery(releaseListQuery('otelcol-contrib')).data?.items ?? [];
   const now = useNow();
-  const programs = useQuery({ ...apiTokensQuery, enabled: useCan('tokens:manage') }).data;
-  const agents = useQuery({ ...enrollmentTokensQuery, enabled: useCan('enrollment:manage') }).data;
-  const tokens = [...(programs?.items ?? []), ...(agents?.items ?? [])];
-  const items = [...itemsOf(stats), ...releaseItems(releases), ...tokenItems(tokens, now)];
+  const items = [
+    ...itemsOf(stats),
+    ...releaseItems(stats.latestRelease),
+    ...tokenItems(stats.expiringTokens, now),
+  ];
   return (
     <Panel title="Needs attention" note={items.length > 0 ? items.length : undefined} flush>
       {items.length === 0 ? (

@@ -57,13 +57,13 @@ describe('the overview', () => {
     expect(screen.getByText('Waiting for the first agent')).toBeDefined();
   });
 
-  it('keeps the rest when one tile fails', async () => {
+  it('gets the server, the latest release and expiring tokens with one request', async () => {
     const api = await startApi();
-    api.override('/system/info', { status: 500 });
     renderPage(<OverviewPage />, '/');
-    const server = within(await screen.findByRole('region', { name: 'Server' }));
-    await server.findByRole('alert');
-    expect(screen.getByRole('region', { name: 'Status' })).toBeDefined();
+    await screen.findByText(/^Token deploy is in use and expires in /);
+    expect(screen.getByText('otelcol-contrib 0.151.0 is out')).toBeDefined();
+    expect(screen.getByText('wss://fleet.example.net/v1/opamp')).toBeDefined();
+    expect(api.requests.filter((each) => each !== 'GET /auth/me')).toEqual(['GET /stats/overview']);
   });
 
   it('shows an error in the place of everything when the counts fail', async () => {

@@ -68,7 +68,7 @@ function Dashboard({ stats }: { stats: Stats }) {
       <div className={styles.column}>
         <HealthPanel facets={stats.facets} />
         <VersionPanel versions={stats.versions} facets={stats.facets} />
-        <ServerPanel />
+        <ServerPanel info={stats.server} />
       </div>
     </div>
   );

@@ -1,14 +1,15 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { Link } from 'react-router';
 import { post } from '../../shared/api/client';
-import { fleetListQuery } from '../../shared/api/queries/fleets';
 import { tokenKeys } from '../../shared/api/queries/tokens';
 import type { ApiToken } from '../../shared/api/types';
 import { Button } from '../../shared/ui/Button';
 import { CopyButton } from '../../shared/ui/CopyButton';
 import { Dialog } from '../../shared/ui/Dialog';
 import { FormDialog } from '../../shared/ui/FormDialog';
+import { FleetsField, RoleOptions } from './AccessFields';
+import { limitOf, scopeOf } from './access';
 import styles from './People.module.css';
 import type { TokenKind } from './tokenKind';
 
@@ -28,21 +29,13 @@ export function labelsOf(text: string): Record<string, string> {
   );
 }
 
-const namesIn = (text: string) => text.split(/[\s,]+/).filter((name) => name !== '');
-
-/** "edge, shops" as the API takes it; nothing for all fleets. */
-export function limitTo(text: string): { fleets?: { sees: string[] } } {
-  const sees = namesIn(text);
-  return sees.length > 0 ? { fleets: { sees } } : {};
-}
-
 /** Makes a token, and shows its text this one time. */
 export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: () => void }) {
   const client = useQueryClient();
   const id = useId();
   const [name, setName] = useState('');
   const [role, setRole] = useState<ApiToken['role']>('viewer');
-  const [fleets, setFleets] = useState('');
+  const [limit, setLimit] = useState(limitOf(undefined));
   const [labels, setLabels] = useState('');
   const [multiplex, setMultiplex] = useState(false);
   const [days, setDays] = useState('');
@@ -52,7 +45,11 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
       const common = { name, ...(expiresAt && { expiresAt }) };
       const created =
         kind === 'api'
-          ? await post('/tokens', { ...common, role, ...(role !== 'admin' && limitTo(fleets)) })
+          ? await post('/tokens', {
+              ...common,
+              role,
+              ...(role !== 'admin' && limit.names && { fleets: scopeOf(limit) }),
+            })
           : await post('/enrollment-tokens', {
               ...common,
               labels: labelsOf(labels),
@@ -115,22 +112,9 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
             value={role}
             onChange={(event) => setRole(event.target.value as ApiToken['role'])}
           >
-            <option value="viewer">Viewer: sees everything</option>
-            <option value="operator">Operator: steers rollouts and agents</option>
-            <option value="admin">Administrator: may do everything</option>
+            <RoleOptions />
           </select>
-          {role !== 'admin' && (
-            <>
-              <label htmlFor={`${id}fleets`}>Only these fleets (empty: all)</label>
-              <input
-                id={`${id}fleets`}
-                placeholder="edge-de, shops"
-                value={fleets}
-                onChange={(event) => setFleets(event.target.value)}
-              />
-              <UnknownFleets names={namesIn(fleets)} />
-            </>
-          )}
+          {role !== 'admin' && <FleetsField value={limit} onChange={setLimit} />}
         </>
       ) : (
         <>
@@ -163,18 +147,5 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
         onChange={(event) => setDays(event.target.value)}
       />
     </FormDialog>
-  );
-}
-
-/** A fleet may come later, so a wrong name is told and not refused. */
-function UnknownFleets({ names }: { names: string[] }) {
-  const known = useQuery(fleetListQuery).data?.items.map(({ fleet }) => fleet.name);
-  const unknown = names.filter((name) => known && !known.includes(name));
-  if (!known || unknown.length === 0) return null;
-  return (
-    <p role="status">
-      Git has no fleet {unknown.join(', ')}; there {known.length === 1 ? 'is' : 'are'}{' '}
-      {known.join(', ') || 'none'}.
-    </p>
   );
 }

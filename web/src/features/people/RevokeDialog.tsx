@@ -1,5 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { remove } from '../../shared/api/client';
+import { systemKeys } from '../../shared/api/queries/system';
 import { tokenKeys } from '../../shared/api/queries/tokens';
 import type { ApiToken, EnrollmentToken } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
@@ -24,6 +25,7 @@ export function RevokeDialog({ kind, token, onClose }: Props) {
         ? remove('/tokens/{id}', { path: { id: token.id } })
         : remove('/enrollment-tokens/{id}', { path: { id: token.id } }),
     onSuccess: () => {
+      void client.invalidateQueries({ queryKey: systemKeys.stats });
       void client.invalidateQueries({ queryKey: tokenKeys.all });
       onClose();
     },

@@ -55,10 +55,12 @@ describe('tokens', () => {
     fireEvent.click(await usableButton('New token for the API'));
     const dialog = within(await screen.findByRole('dialog', { name: 'New API token' }));
     fireEvent.change(dialog.getByLabelText('Name'), { target: { value: 'shops' } });
-    fireEvent.change(dialog.getByLabelText(/^Only these fleets/), {
+    fireEvent.change(dialog.getByLabelText(/^Limit to fleets/), {
       target: { value: 'shops-de, shops-fr' },
     });
-    expect(await dialog.findByText(/^Git has no fleet shops-de, shops-fr; there /)).toBeDefined();
+    expect(
+      await dialog.findByText(/^Not in Git: shops-de, shops-fr. Known fleets: /),
+    ).toBeDefined();
     fireEvent.click(dialog.getByRole('button', { name: 'Create token' }));
     await waitFor(() =>
       expect(api.bodies).toContainEqual({

@@ -8,10 +8,12 @@ import { plural } from '../../shared/lib/numbers';
 import { endsSoon, isEnded } from '../../shared/lib/tokens';
 import { Button } from '../../shared/ui/Button';
 import { EmptyState } from '../../shared/ui/EmptyState';
+import { HistoryButton } from '../../shared/ui/History';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { Time } from '../../shared/ui/Time';
+import { accessText } from './access';
 import { NewTokenDialog } from './NewTokenDialog';
 import styles from './People.module.css';
 import { PeopleTabs } from './PeopleTabs';
@@ -37,7 +39,7 @@ export default function TokensPage() {
           title="API tokens"
           what="the API tokens"
           query={useQuery(apiTokensQuery)}
-          fact={(token) => ('role' in token ? token.role + limitWords(token) : '')}
+          fact={(token) => ('role' in token ? accessText(token) : '')}
         />
         <Tokens
           kind="enrollment"
@@ -56,12 +58,6 @@ export default function TokensPage() {
       </div>
     </>
   );
-}
-
-/** Which fleets a program is limited to. */
-function limitWords({ fleets }: ApiToken): string {
-  const own = fleets?.changes ?? fleets?.sees;
-  return own ? ` for ${own.join(', ') || 'no fleet'}${fleets?.sees ? '' : ', sees all'}` : '';
 }
 
 type TokensProps = {
@@ -139,7 +135,7 @@ function Row({ token, fact, onRevoke }: { token: Token; fact: string; onRevoke: 
             </>
           ) : (
             <>
-              {ended ? 'ended' : 'ends'} <Time at={token.expiresAt} />
+              {ended ? 'expired' : 'expires'} <Time at={token.expiresAt} />
             </>
           )}
         </span>
@@ -148,6 +144,13 @@ function Row({ token, fact, onRevoke }: { token: Token; fact: string; onRevoke: 
         </span>
       </div>
       <div className={styles.actions}>
+        <HistoryButton
+          name={token.name}
+          about={{
+            targetType: 'role' in token ? 'api_token' : 'enrollment_token',
+            targetId: token.id,
+          }}
+        />
         {!ended && (
           <Button aria-label={`Revoke ${token.name}`} onClick={onRevoke}>
             Revoke

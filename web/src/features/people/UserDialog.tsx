@@ -6,12 +6,15 @@ import type { User, UserChange } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
 import { Button } from '../../shared/ui/Button';
 import { FormDialog } from '../../shared/ui/FormDialog';
+import { FleetsField, RoleOptions } from './AccessFields';
+import { type Limit, limitOf, scopeOf } from './access';
 import styles from './People.module.css';
 
 type Role = User['role'] | 'login';
 
-function changeOf(role: Role, disabled: boolean): UserChange {
-  return role === 'login' ? { roleSource: 'login', disabled } : { role, disabled };
+function changeOf(role: Role, limit: Limit | undefined): UserChange {
+  if (role === 'login') return { roleSource: 'login' };
+  return limit && role !== 'admin' ? { role, fleets: scopeOf(limit) } : { role };
 }
 
 /** The role of a person, whether the person may sign in, and the way to sign the person out. */
@@ -20,6 +23,8 @@ export function UserDialog({ user, onClose }: { user: User; onClose: () => void 
   const roleField = useId();
   const before: Role = user.roleSource === 'manual' ? user.role : 'login';
   const [role, setRole] = useState<Role>(before);
+  // Only sent once edited: the provider can grant limits that the field can't express.
+  const [limit, setLimit] = useState<Limit>();
   const [disabled, setDisabled] = useState(user.disabled);
   const onSuccess = () => {
     void client.invalidateQueries({ queryKey: peopleKeys.all });
@@ -28,7 +33,11 @@ export function UserDialog({ user, onClose }: { user: User; onClose: () => void 
   const path = { id: user.id };
   const save = useMutation({
     mutationFn: () =>
-      patch('/users/{id}', role === before ? { disabled } : changeOf(role, disabled), { path }),
+      patch(
+        '/users/{id}',
+        { ...((role !== before || limit) && changeOf(role, limit)), disabled },
+        { path },
+      ),
     onSuccess,
   });
   const signOut = useMutation({
@@ -56,10 +65,11 @@ export function UserDialog({ user, onClose }: { user: User; onClose: () => void 
         <option value="login">
           Assigned at sign-in{user.roleSource === 'login' ? ` (${user.role})` : ''}
         </option>
-        <option value="viewer">Viewer: sees everything</option>
-        <option value="operator">Operator: steers rollouts and agents</option>
-        <option value="admin">Administrator: may do everything</option>
+        <RoleOptions />
       </select>
+      {(role === 'viewer' || role === 'operator') && (
+        <FleetsField value={limit ?? limitOf(user.fleets)} onChange={setLimit} />
+      )}
       <label className={styles.check}>
         <input
           type="checkbox"

@@ -22,6 +22,24 @@ describe('people', () => {
     expect(api.bodies).toContainEqual({ role: 'admin', disabled: true });
   });
 
+  it.each([
+    ['edge, gateways', false, { sees: ['edge', 'gateways'] }],
+    ['edge', true, { changes: ['edge'] }],
+    [' ', false, {}],
+  ])('limits somebody to the fleets "%s"', async (value, readAll, fleets) => {
+    const api = await startApi();
+    rememberCsrfToken((await get('/auth/me')).csrfToken);
+    renderPage(<UsersPage />, '/users');
+    fireEvent.click(await screen.findByRole('button', { name: 'Edit Dora Okafor' }));
+    fireEvent.change(await screen.findByLabelText('Role'), { target: { value: 'operator' } });
+    fireEvent.change(screen.getByLabelText(/^Limit to fleets/), { target: { value } });
+    if (readAll) fireEvent.click(screen.getByLabelText('Can also view all other fleets'));
+    fireEvent.click(screen.getByRole('button', { name: 'Save' }));
+    await waitFor(() =>
+      expect(api.bodies).toContainEqual({ role: 'operator', fleets, disabled: false }),
+    );
+  });
+
   it('says why the last administrator stays', async () => {
     await startApi();
     rememberCsrfToken((await get('/auth/me')).csrfToken);

@@ -5,10 +5,12 @@ import { meQuery } from '../../shared/api/queries/session';
 import type { User } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
 import { Button } from '../../shared/ui/Button';
+import { HistoryButton } from '../../shared/ui/History';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { Time } from '../../shared/ui/Time';
+import { accessText } from './access';
 import styles from './People.module.css';
 import { PeopleTabs } from './PeopleTabs';
 import { UserDialog } from './UserDialog';
@@ -65,7 +67,11 @@ function Row({ user, self, onChange }: { user: User; self: boolean; onChange: ()
       </div>
       <div className={styles.facts}>
         <span>
-          {user.disabled ? 'disabled' : user.refused ? 'no role from the provider' : user.role}
+          {user.disabled
+            ? 'disabled'
+            : user.refused
+              ? 'no role from the provider'
+              : accessText(user)}
           {user.roleSource === 'manual' && !user.disabled && !user.refused && ', set manually'}
         </span>
         <span>
@@ -79,6 +85,7 @@ function Row({ user, self, onChange }: { user: User; self: boolean; onChange: ()
         </span>
       </div>
       <div className={styles.actions}>
+        <HistoryButton name={name} about={{ targetType: 'user', targetId: user.id }} />
         <Button aria-label={`Edit ${name}`} onClick={onChange}>
           Edit
         </Button>

@@ -4,6 +4,7 @@ import { post } from '../../shared/api/client';
 import { useRefusal } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { releaseKeys, releaseQuery } from '../../shared/api/queries/releases';
+import { systemKeys } from '../../shared/api/queries/system';
 import type { Release, ReleaseDetail } from '../../shared/api/types';
 import { announceNow } from '../../shared/lib/announce';
 import { plural } from '../../shared/lib/numbers';
@@ -12,6 +13,7 @@ import { Button } from '../../shared/ui/Button';
 import { CopyButton } from '../../shared/ui/CopyButton';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { ErrorNotice } from '../../shared/ui/ErrorNotice';
+import { History } from '../../shared/ui/History';
 import { Icon } from '../../shared/ui/Icon';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
@@ -76,6 +78,9 @@ function View({ detail }: { detail: ReleaseDetail }) {
           <pre className={styles.snippet}>{detail.gitopsSnippet}</pre>
         </Panel>
         <Files release={release} />
+        <History
+          about={{ targetType: 'release', targetId: `${release.distribution} ${release.version}` }}
+        />
       </div>
     </div>
   );
@@ -120,6 +125,7 @@ function Acknowledge({ release }: { release: Release }) {
       }),
     onSuccess: async () => {
       announceNow('Marked as read');
+      void client.invalidateQueries({ queryKey: systemKeys.stats });
       await client.invalidateQueries({ queryKey: releaseKeys.all });
     },
   });

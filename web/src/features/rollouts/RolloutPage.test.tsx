@@ -67,7 +67,9 @@ describe('the page of a rollout', () => {
     await startApi();
     show(RUNNING);
     const end = await screen.findByText(/at the earliest/);
-    expect(end.textContent).toMatch(/^Finishes in 7 min at the earliest, in 1 h \d+ min at the latest/);
+    expect(end.textContent).toMatch(
+      /^Finishes in 7 min at the earliest, in 1 h \d+ min at the latest/,
+    );
   });
 
   it('approves with a comment, after it showed for how many hosts', async () => {

@@ -12,7 +12,7 @@ describe('the list of rollouts', () => {
   it('separates what is under way, what needs an approval and what is over', async () => {
     await startApi();
     const { unmount } = renderPage(<RolloutsPage />, '/rollouts');
-    await screen.findByText('5 rollouts under way');
+    await screen.findByText('5 active rollouts');
     expect(rows().map((row) => row.textContent)).toEqual([
       'edge',
       'gateways',

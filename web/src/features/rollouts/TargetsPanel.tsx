@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useSearchParams } from 'react-router';
+import { operationUrl } from '../../shared/api/client';
 import { pageQuery } from '../../shared/api/paging';
 import { rolloutTargetsQuery } from '../../shared/api/queries/rollouts';
 import type { Rollout, RolloutTarget } from '../../shared/api/types';
@@ -28,13 +29,18 @@ export function TargetsPanel({ rollout }: { rollout: Rollout }) {
   const name = search.get('is') ?? '';
   const group = name in TARGET_GROUPS ? TARGET_GROUPS[name as TargetGroup] : undefined;
   const page = Math.max(1, Number(search.get('page')) || 1);
+  const wanted = {
+    sort: 'activity' as const,
+    ...(wave && { wave: wave.index }),
+    ...(group && { status: [...group.statuses] }),
+  };
   const targets = useQuery(
-    rolloutTargetsQuery(rollout.id, {
-      sort: 'activity',
-      ...pageQuery(page, PAGE_SIZE),
-      ...(wave && { wave: wave.index }),
-      ...(group && { status: [...group.statuses] }),
-    }),
+    rolloutTargetsQuery(rollout.id, { ...wanted, ...pageQuery(page, PAGE_SIZE) }),
+  );
+  const file = operationUrl(
+    '/rollouts/{id}/targets',
+    { id: rollout.id },
+    { ...wanted, format: 'csv' },
   );
   const addressWith = (key: string, value: string) => {
     const next = new URLSearchParams(search);
@@ -50,11 +56,16 @@ export function TargetsPanel({ rollout }: { rollout: Rollout }) {
       title="Agents"
       note={targets.data && [plural(targets.data.total, 'agent'), ...filter].join(', ')}
       actions={
-        filter.length > 0 && (
-          <Link to="?" preventScrollReset>
-            Show all
-          </Link>
-        )
+        <>
+          {filter.length > 0 && (
+            <Link to="?" preventScrollReset>
+              Show all
+            </Link>
+          )}
+          <a href={file} download>
+            Export CSV
+          </a>
+        </>
       }
       flush
     >

@@ -5,6 +5,7 @@ import { serverUrl } from '../../shared/lib/base';
 import { countText, plural } from '../../shared/lib/numbers';
 import { CopyButton } from '../../shared/ui/CopyButton';
 import { Fact, Facts } from '../../shared/ui/Facts';
+import { HistoryButton } from '../../shared/ui/History';
 import { Icon } from '../../shared/ui/Icon';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
@@ -21,7 +22,11 @@ export default function SystemPage() {
   const info = useQuery(systemInfoQuery);
   return (
     <>
-      <PageHeader title="System" note={info.data ? `myriarch ${info.data.version}` : ' '} />
+      <PageHeader
+        title="System"
+        actions={<HistoryButton name="System" about={{ targetType: 'system' }} />}
+        note={info.data ? `myriarch ${info.data.version}` : ' '}
+      />
       <div className={styles.grid}>
         <QueryState query={info} what="the server" skeleton={<Skeleton lines={8} />}>
           {(data) => (

@@ -52,3 +52,10 @@ export function refusalOf(
 export function useRefusal(permission: string, offer?: Offer): string | undefined {
   return refusalOf(useQuery(meQuery).data, permission, offer);
 }
+
+/** A plan changes nothing, but can reveal agents of any fleet. */
+export function usePlanRefusal(): string | undefined {
+  const me = useQuery(meQuery).data;
+  if (!can(me, 'gitops:sync')) return refusalOf(me, 'gitops:sync');
+  return me?.fleets?.sees ? 'A preview needs read access to all fleets.' : undefined;
+}

@@ -1,28 +1,40 @@
 import { useQuery } from '@tanstack/react-query';
-import { gitopsSyncsQuery } from '../../shared/api/queries/gitops';
-import type { GitopsCommit, GitopsSync } from '../../shared/api/types';
-import { commitTitle } from '../../shared/lib/gitops';
-import { plural } from '../../shared/lib/numbers';
-import { syncResultStatus } from '../../shared/lib/status';
-import { EmptyState } from '../../shared/ui/EmptyState';
-import { Hash } from '../../shared/ui/Hash';
-import { Panel } from '../../shared/ui/Panel';
-import { QueryState, Skeleton } from '../../shared/ui/QueryState';
-import { Status } from '../../shared/ui/Status';
-import { Time } from '../../shared/ui/Time';
+import { gitopsSyncsQuery } from '../api/queries/gitops';
+import type { GitopsCommit, GitopsSync } from '../api/types';
+import { commitTitle } from '../lib/gitops';
+import { plural } from '../lib/numbers';
+import { syncResultStatus } from '../lib/status';
+import { EmptyState } from './EmptyState';
+import { Hash } from './Hash';
+import { Panel } from './Panel';
+import { QueryState, Skeleton } from './QueryState';
+import { Status } from './Status';
 import styles from './SyncsPanel.module.css';
+import { Time } from './Time';
 
 /** Changed objects that are named before the rest is folded. */
 const NAMED = 4;
 
-export function SyncsPanel() {
-  const syncs = useQuery(gitopsSyncsQuery);
+/** All recent syncs, or those that changed one object, such as `Blueprint/base`. */
+export function SyncsPanel({
+  object,
+  className,
+}: {
+  object?: string;
+  className?: string | undefined;
+}) {
+  const syncs = useQuery(gitopsSyncsQuery(object));
   return (
-    <Panel title="Sync history" note="newest first" flush>
+    <Panel
+      title={object ? 'Git history' : 'Sync history'}
+      className={className}
+      note="newest first"
+      flush
+    >
       <QueryState query={syncs} what="the history" skeleton={<Skeleton lines={4} />}>
         {({ items }) =>
           items.length === 0 ? (
-            <EmptyState icon="git" title="No syncs yet" />
+            <EmptyState icon="git" title={object ? 'No recent changes' : 'No syncs yet'} />
           ) : (
             <ol>
               {items.map((sync) => (

@@ -12,7 +12,10 @@ export const gitopsStatusQuery = queryOptions({
   queryFn: ({ signal }) => get('/gitops/status', { query: { severity: 'info' }, signal }),
 });
 
-export const gitopsSyncsQuery = queryOptions({
-  queryKey: gitopsKeys.syncs,
-  queryFn: ({ signal }) => get('/gitops/syncs', { signal }),
-});
+export function gitopsSyncsQuery(object: string | undefined) {
+  return queryOptions({
+    queryKey: [...gitopsKeys.syncs, object],
+    queryFn: ({ signal }) =>
+      get('/gitops/syncs', { query: object ? { object, limit: 10 } : {}, signal }),
+  });
+}

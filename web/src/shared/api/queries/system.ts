@@ -27,7 +27,7 @@ export function useReadOnly(onDone?: () => void) {
       post('/system/actions/read-only', body),
     onSuccess: async () => {
       onDone?.();
-      await client.invalidateQueries({ queryKey: systemKeys.info });
+      await client.invalidateQueries({ queryKey: systemKeys.stats });
     },
   });
 }
