@@ -86,7 +86,7 @@ function target(host, wave, status) {
         text: 'the agent has to stay healthy for a while',
         since: ago(20_000),
         until: ago(-40_000),
-        next: 'the target succeeds, or fails with the reason',
+        next: 'the agent passes or fails the health wait',
       },
       progress: {
         phase: 'health_wait',
@@ -220,9 +220,9 @@ export function fakeRollouts() {
       minutes: 12,
       waiting: {
         code: 'approval',
-        text: 'the wave all waits for approval',
+        text: 'wave all needs approval',
         since: ago(4 * MINUTE),
-        next: 'somebody with the permission rollouts:operate approves it',
+        next: 'someone with the rollouts:operate permission approves it',
       },
     }),
     rollout({
@@ -236,7 +236,7 @@ export function fakeRollouts() {
         text: 'the agent has to stay healthy for a while',
         since: ago(20_000),
         until: ago(-40_000),
-        next: 'the target succeeds, or fails with the reason',
+        next: 'the agent passes or fails the health wait',
       },
     }),
     rollout({

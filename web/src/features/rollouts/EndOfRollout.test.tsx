@@ -8,7 +8,7 @@ const end = (earliest: number) =>
       estimate={{
         earliestEnd: new Date(Date.now() + earliest).toISOString(),
         latestEnd: new Date(Date.now() + 600_500).toISOString(),
-        because: 'all agents of a wave change together',
+        because: 'all agents in a wave change at once',
       }}
     />,
   ).container.textContent;

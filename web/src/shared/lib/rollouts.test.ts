@@ -23,7 +23,7 @@ describe('the sentence about a rollout', () => {
     expect(headlineOf(rollout)).toEqual({
       tone: 'progressing',
       text: 'The agent has to stay healthy for a while',
-      detail: 'Next: the target succeeds, or fails with the reason',
+      detail: 'Next: the agent passes or fails the health wait',
       since: rollout.waiting?.since,
       until: rollout.waiting?.until,
     });

@@ -46,7 +46,7 @@ public enum AgentAction {
         @Override
         public Optional<Obstacle> obstacle(Agent agent, Optional<String> stopped) {
             return agent.credential().isEmpty()
-                    ? obstacle("released", "the agent waits for its new credential already")
+                    ? obstacle("released", "the agent is already waiting for its new credential")
                     : Optional.empty();
         }
     },

@@ -49,7 +49,7 @@ public final class Forecast {
             case PENDING, RUNNING, WAITING_APPROVAL ->
                     Optional.of(new Forecast(view).estimate(waiting, now));
             case PAUSED, FAILED ->
-                    Optional.of(unknown("an operator has to decide how the rollout goes on"));
+                    Optional.of(unknown("an operator has to decide how to continue"));
             case ROLLING_BACK -> Optional.of(unknown("the agents get back what they had before"));
             case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> Optional.empty();
         };
@@ -76,7 +76,7 @@ public final class Forecast {
         PolicySnapshot.Timing timing = policy.timing();
         Optional<Instant> earliest = end(waiting, now, timing.healthWait(), false);
         if (earliest.isEmpty()) {
-            return unknown("no window opens for some agents, as far as can be seen");
+            return unknown("some agents have no upcoming window");
         }
         long approvals = approvals();
         Optional<Instant> latest =
@@ -109,7 +109,7 @@ public final class Forecast {
         }
         reasons.add(
                 policy.maxConcurrent() == 0
-                        ? "all agents of a wave change together"
+                        ? "all agents in a wave change at once"
                         : "agents that change at a time: " + policy.maxConcurrent());
         reasons.add(
                 "each has to stay healthy for " + GoDuration.format(policy.timing().healthWait()));
@@ -117,7 +117,7 @@ public final class Forecast {
             reasons.add("checks have to pass");
         }
         if (!policy.windows().windows().isEmpty()) {
-            reasons.add("they start in their windows only");
+            reasons.add("they only start during their windows");
         }
         return String.join(", ", reasons);
     }

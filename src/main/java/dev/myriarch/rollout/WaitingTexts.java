@@ -31,8 +31,8 @@ final class WaitingTexts {
     private static String text(Context context, TargetView view, Code code) {
         PolicySnapshot policy = context.policy();
         return switch (code) {
-            case APPROVAL -> "the wave waits for approval";
-            case WINDOW -> "no maintenance window of the host is open";
+            case APPROVAL -> "the wave needs approval";
+            case WINDOW -> "no maintenance window is open for the host";
             case FREEZE -> "changes are frozen: " + freeze(context, view);
             case OFFLINE -> "the agent is not connected";
             case CONCURRENCY ->
@@ -43,21 +43,21 @@ final class WaitingTexts {
                             .formatted(policy.gates().siteLimit().map(SiteLimit::limit).orElse(0));
             case APPLYING ->
                     switch (context.kind()) {
-                        case CONFIG -> "the agent has not said yet that it has what it was offered";
+                        case CONFIG -> "the agent has not confirmed the offer yet";
                         case VERSION -> "the agent does not report the new version yet";
                     };
             case HEALTH_WAIT -> "the agent has to stay healthy for a while";
-            case RUNNING_PROOF -> "the agent does not show yet that it runs what it was offered";
+            case RUNNING_PROOF -> "the agent is not running the offered configuration yet";
             case RECONNECT -> "the server ended the connection and the agent is not back yet";
             case ARTIFACT -> reason(view, "the package is being fetched");
             case EXECUTOR -> reason(view, "the executor has not answered yet");
-            case MERGE -> reason(view, "a request to merge is open");
+            case MERGE -> reason(view, "a merge request is open");
             case UPDATER_OFFLINE -> "the updater of the host is not connected";
             case NO_UPDATER -> "no updater is linked to the collector";
-            case WAVE -> "the waves before are not over";
+            case WAVE -> "earlier waves have not finished";
             case CHECK -> "the checks of the wave have not passed yet";
-            case OPERATOR -> "the rollout stands still";
-            case OUTDATED -> "Git has another configuration for the agent by now";
+            case OPERATOR -> "the rollout is stopped";
+            case OUTDATED -> "Git now has a newer configuration for the agent";
             case LEADER -> "no replica leads";
             case READ_ONLY -> "an administrator has stopped all changes";
         };
@@ -76,16 +76,16 @@ final class WaitingTexts {
                     isStarted
                             ? "it connects, or the target fails"
                             : "it connects, or the target is skipped";
-            case CONCURRENCY, SITE_LIMIT -> "one of those that change now is ready";
-            case APPLYING -> "it says so, or the target fails";
-            case HEALTH_WAIT, RUNNING_PROOF -> "the target succeeds, or fails with the reason";
+            case CONCURRENCY, SITE_LIMIT -> "an agent in progress finishes";
+            case APPLYING -> "it confirms, or the target fails";
+            case HEALTH_WAIT, RUNNING_PROOF -> "the agent passes or fails the health wait";
             case ARTIFACT, EXECUTOR -> "the executor starts the update";
             case MERGE -> "somebody merges it, or closes it, which fails the target";
             case UPDATER_OFFLINE, NO_UPDATER -> "the updater connects, or the target fails";
-            case WAVE -> "every target of those waves is final";
+            case WAVE -> "every agent in those waves finishes";
             case CHECK -> "they pass, or the wave fails";
             case OPERATOR -> "an operator resumes, retries, rolls back or aborts";
-            case OUTDATED -> "another rollout takes the place of this one";
+            case OUTDATED -> "a new rollout replaces this one";
             case LEADER -> "a replica takes the lead, usually within seconds";
             case READ_ONLY -> "an administrator allows changes again";
         };
@@ -101,7 +101,7 @@ final class WaitingTexts {
 
     private static String opens(Context context, TargetView view, Instant at) {
         if (at.equals(Verdict.NEVER)) {
-            return "no time to start is in sight";
+            return "there is no upcoming window";
         }
         ZoneId zone = Zones.of(timezone(view), context.policy().windows().defaultTimezone());
         return "it may start on " + LOCAL.format(at.atZone(zone)) + " " + zone;
@@ -111,7 +111,7 @@ final class WaitingTexts {
         return rollout(
                 Code.LEADER,
                 state,
-                "no replica leads, so nothing moves",
+                "there is no leader, so rollouts are on hold",
                 "a replica takes the lead, usually within seconds");
     }
 
@@ -140,10 +140,10 @@ final class WaitingTexts {
     static Waiting laterWave(Rollout rollout) {
         return new Waiting(
                 Code.WAVE,
-                "the wave %s is not over".formatted(current(rollout).name()),
+                "wave %s has not finished".formatted(current(rollout).name()),
                 rollout.request().createdAt(),
                 Optional.empty(),
-                "every target of the waves before is final");
+                "every agent in the earlier waves finishes");
     }
 
     private static Rollout.Wave current(Rollout rollout) {
@@ -158,9 +158,9 @@ final class WaitingTexts {
                         .orElse(rollout.request().createdAt());
         return new Waiting(
                 Code.APPROVAL,
-                "the wave %s waits for approval".formatted(rollout.waves().get(wave).name()),
+                "wave %s needs approval".formatted(rollout.waves().get(wave).name()),
                 since,
                 Optional.empty(),
-                "somebody with the permission rollouts:operate approves it");
+                "someone with the rollouts:operate permission approves it");
     }
 }

@@ -275,7 +275,7 @@ class ServerCommandsScenarioTest {
                 Duration.ofSeconds(60),
                 () -> run("rollout", "list", FLEET).out().contains(FLEET));
         assertThat(done("wait", "rollout", FLEET, "--for=waiting_approval").out())
-                .contains("waits for approval");
+                .contains("needs approval");
         refused(
                 1,
                 run("rollout", "resume", FLEET, "--yes"),
