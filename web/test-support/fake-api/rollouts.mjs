@@ -198,7 +198,7 @@ function rollout({ id, fleet, status, waves, waiting, checks, minutes }) {
         estimate: {
           earliestEnd: ago(-8 * MINUTE),
           latestEnd: ago(-90 * MINUTE),
-          because: 'agents that change at a time: 1, each has to stay healthy for 1m',
+          because: 'agents change 1 at a time, each has to stay healthy for 1m',
         },
       }),
       actions: actionsOf(status),

@@ -95,7 +95,7 @@ function FacetGroup({
               checked={chosen.includes(value)}
               onChange={() => onChange(toggleValue(filter, dimension, value))}
             />
-            <span className={styles.label}>
+            <span className={styles.label} title={valueLabel(dimension, value)}>
               {status ? (
                 <Status status={status} variant="quiet" />
               ) : (

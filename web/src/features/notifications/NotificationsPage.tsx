@@ -109,7 +109,7 @@ function LastResult({ channel }: { channel: ChannelInfo }) {
       <>
         <Status status={{ tone: 'failed', word: 'Failing' }} />
         <p className={styles.quiet}>
-          since <Time at={channel.failingSince} />: {channel.problem}
+          first failed <Time at={channel.failingSince} />: {channel.problem}
         </p>
       </>
     );

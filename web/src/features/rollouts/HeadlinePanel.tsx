@@ -25,7 +25,7 @@ export function HeadlinePanel({ headline, children }: { headline: Headline; chil
           </p>
         )}
         <p>
-          since <Time at={headline.since} />
+          <Time at={headline.since} />
         </p>
       </div>
       <div className={styles.actions}>{children}</div>

@@ -109,7 +109,7 @@ function Step({ step }: { step: RolloutStep }) {
         ) : startedAt ? (
           <>
             {' '}
-            since <Time at={startedAt} />
+            started <Time at={startedAt} />
           </>
         ) : null}
       </span>

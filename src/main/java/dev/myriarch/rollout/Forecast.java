@@ -110,7 +110,7 @@ public final class Forecast {
         reasons.add(
                 policy.maxConcurrent() == 0
                         ? "all agents in a wave change at once"
-                        : "agents that change at a time: " + policy.maxConcurrent());
+                        : "agents change " + policy.maxConcurrent() + " at a time");
         reasons.add(
                 "each has to stay healthy for " + GoDuration.format(policy.timing().healthWait()));
         if (policy.waves().stream().anyMatch(wave -> !wave.checks().isEmpty())) {

@@ -48,7 +48,7 @@ final class WaveSteps {
                     yield false;
                 }
                 draft.set(draft.currentWave(), WaveStatus.COMPLETED);
-                event(draft, "wave_completed", "the wave " + wave.name() + " is over");
+                event(draft, "wave_completed", "wave " + wave.name() + " finished");
                 yield next(draft);
             }
             case COMPLETED, SKIPPED -> {
@@ -70,13 +70,13 @@ final class WaveSteps {
             draft.set(draft.currentWave(), WaveStatus.WAITING_APPROVAL);
             draft.notify(
                     "rollout.waiting_approval",
-                    "the wave %s with %d agents waits for approval%s"
+                    "wave %s with %d agents needs approval%s"
                             .formatted(wave.name(), wave.open(), because(draft)));
             return true;
         }
         draft.set(draft.currentWave(), WaveStatus.RUNNING);
         CheckSteps.prepare(draft);
-        event(draft, "wave_started", "the wave " + wave.name() + " begins");
+        event(draft, "wave_started", "wave " + wave.name() + " started");
         run(draft);
         return false;
     }
@@ -87,7 +87,7 @@ final class WaveSteps {
                     RolloutStatus.WAITING_APPROVAL,
                     "waiting_approval",
                     "info",
-                    "the wave %s waits for approval%s".formatted(wave.name(), because(draft)));
+                    "wave %s needs approval%s".formatted(wave.name(), because(draft)));
         }
     }
 
