@@ -27,7 +27,7 @@ export const settings = {
   screenshots: process.env.SCREENSHOTS,
 };
 
-export const DESKTOP = { width: 1360, height: 860 };
+export const DESKTOP = { width: 1440, height: 900 };
 export const PHONE = { width: 390, height: 844 };
 
 /** @type {string[]} */
