@@ -132,8 +132,7 @@ public final class ExportCheck {
             others.put(lines, "line %d is no entry: %s".formatted(lines, notJson.getMessage()));
             return Optional.empty();
         }
-        Map<String, Value> entries =
-                value instanceof Value.Mapping(Map<String, Value> all) ? all : Map.of();
+        Map<String, Value> entries = value.entriesOrEmpty();
         if (!(entries.get("id") instanceof Value.Int(var id))) {
             others.put(lines, "line %d is no entry of an audit log".formatted(lines));
             return Optional.empty();

@@ -88,6 +88,29 @@ public sealed interface Value {
         return new Sequence(elements);
     }
 
+    /** The entries of a mapping; empty for any other value. */
+    default Map<String, Value> entriesOrEmpty() {
+        return this instanceof Mapping(Map<String, Value> entries) ? entries : Map.of();
+    }
+
+    /** The elements of a sequence; empty for any other value. */
+    default List<Value> elementsOrEmpty() {
+        return this instanceof Sequence(List<Value> elements) ? elements : List.of();
+    }
+
+    /** The elements of a sequence that are texts; empty for any other value. */
+    default List<String> textsOrEmpty() {
+        return elementsOrEmpty().stream()
+                .filter(Text.class::isInstance)
+                .map(text -> ((Text) text).value())
+                .toList();
+    }
+
+    /** The value under a key; {@link Null} when the key is missing or this is not a mapping. */
+    default Value at(String key) {
+        return entriesOrEmpty().getOrDefault(key, ofNull());
+    }
+
     /** Name of the type as messages show it: string, int, float, bool, null, list or map. */
     default String typeName() {
         return switch (this) {

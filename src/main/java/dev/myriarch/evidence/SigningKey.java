@@ -1,5 +1,6 @@
 package dev.myriarch.evidence;
 
+import dev.myriarch.base.Pem;
 import dev.myriarch.base.Secret;
 import java.io.Serial;
 import java.security.GeneralSecurityException;
@@ -12,17 +13,11 @@ import java.security.Signature;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
 
 /** Signs for this installation, with Ed25519. Nothing shows its private half. */
 public final class SigningKey {
     static final String ALGORITHM = "Ed25519";
-
-    private static final Pattern PEM =
-            Pattern.compile(
-                    "-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]*+)-----END PRIVATE KEY-----");
 
     private final PrivateKey secret;
     private final CheckingKey checking;
@@ -49,20 +44,22 @@ public final class SigningKey {
      * @throws EvidenceException when it is something else; the message says nothing of it
      */
     public static SigningKey read(Secret pem) {
-        Matcher block = PEM.matcher(pem.reveal());
-        if (!block.find()) {
-            throw new EvidenceException("there is no private key in PEM");
-        }
         try {
-            byte[] pkcs8 = Base64.getMimeDecoder().decode(block.group(1));
-            PrivateKey secret =
-                    KeyFactory.getInstance(ALGORITHM)
-                            .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-            return new SigningKey(secret, publicHalf((EdECPrivateKey) secret));
+            List<byte[]> blocks = Pem.read("PRIVATE KEY", pem.reveal());
+            if (blocks.isEmpty()) {
+                throw new EvidenceException("there is no private key in PEM");
+            }
+            return decode(blocks.getFirst());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             // The cause may quote the key.
             throw new EvidenceException("the private key is no Ed25519 key");
         }
+    }
+
+    private static SigningKey decode(byte[] pkcs8) throws GeneralSecurityException {
+        PrivateKey secret =
+                KeyFactory.getInstance(ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+        return new SigningKey(secret, publicHalf((EdECPrivateKey) secret));
     }
 
     /** The JDK makes a public key only together with a private one, from 32 random bytes. */
@@ -92,12 +89,9 @@ public final class SigningKey {
         }
     }
 
-    static SigningKey of(byte[] pkcs8, CheckingKey checking) {
+    static SigningKey of(byte[] pkcs8) {
         try {
-            return new SigningKey(
-                    KeyFactory.getInstance(ALGORITHM)
-                            .generatePrivate(new PKCS8EncodedKeySpec(pkcs8)),
-                    checking);
+            return decode(pkcs8);
         } catch (GeneralSecurityException e) {
             // The cause may quote the key.
             throw new IllegalStateException("the stored signing key cannot be read");

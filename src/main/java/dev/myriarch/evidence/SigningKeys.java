@@ -56,7 +56,7 @@ public final class SigningKeys {
                     Optional.of(ring.text("secret"))
                             .filter(secret -> !secret.isEmpty())
                             .map(Base64.getDecoder()::decode)
-                            .map(secret -> SigningKey.of(secret, published.getFirst().key())),
+                            .map(SigningKey::of),
                     published);
         }
 

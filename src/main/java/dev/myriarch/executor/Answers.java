@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Reads what executors answer. They may answer anything, so what is not there is empty. */
 final class Answers {
@@ -25,22 +24,14 @@ final class Answers {
     /** The fields of a JSON object. */
     static Map<String, Value> fields(HttpAnswer answer) {
         try {
-            return answer.body().length == 0 ? Map.of() : fields(Json.read(answer.body()));
+            return answer.body().length == 0 ? Map.of() : Json.read(answer.body()).entriesOrEmpty();
         } catch (JsonException notJson) {
             return Map.of();
         }
     }
 
-    static Map<String, Value> fields(@Nullable Value value) {
-        return value instanceof Value.Mapping(Map<String, Value> fields) ? fields : Map.of();
-    }
-
-    static List<Value> elements(Value value) {
-        return value instanceof Value.Sequence(List<Value> items) ? items : List.of();
-    }
-
     static List<Value> list(Map<String, Value> fields, String key) {
-        return fields.get(key) instanceof Value.Sequence(List<Value> items) ? items : List.of();
+        return fields.getOrDefault(key, Value.ofNull()).elementsOrEmpty();
     }
 
     static String text(Map<String, Value> fields, String key) {

@@ -128,7 +128,7 @@ final class AwxLauncher implements Launcher {
                                 .formatted(inventory, answer.status()));
             }
             Answers.list(Answers.fields(answer), "results")
-                    .forEach(group -> groups.add(Answers.text(Answers.fields(group), "name")));
+                    .forEach(group -> groups.add(Answers.text(group.entriesOrEmpty(), "name")));
         }
         return groups;
     }
@@ -178,7 +178,7 @@ final class AwxLauncher implements Launcher {
         HttpAnswer recent = get(template("jobs/?order_by=-id&page_size=" + RECENT));
         Map<AgentId, String> jobs = new HashMap<>();
         for (Value each : Answers.list(Answers.fields(recent), "results")) {
-            Map<String, Value> job = Answers.fields(each);
+            Map<String, Value> job = each.entriesOrEmpty();
             Optional<String> id = id(job, "id");
             if (id.isPresent() && !ENDED.contains(Answers.text(job, "status"))) {
                 String variables = Answers.text(job, "extra_vars");
@@ -209,7 +209,7 @@ final class AwxLauncher implements Launcher {
                         .or(() -> id(job, "id"))
                         .orElseThrow(() -> new LaunchException("AWX did not name the job"));
         Map<String, Value> ignored =
-                Answers.fields(job.getOrDefault("ignored_fields", Value.ofNull()));
+                job.getOrDefault("ignored_fields", Value.ofNull()).entriesOrEmpty();
         if (!ignored.isEmpty()) {
             cancel(id);
             throw new LaunchException(

@@ -20,9 +20,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -47,7 +44,7 @@ public final class CheckCalls implements AutoCloseable {
     private final InstantSource clock;
     private final Set<Effect.AskCheck> busy = ConcurrentHashMap.newKeySet();
     private final Semaphore places = new Semaphore(MOST);
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final CallThreads threads = new CallThreads();
 
     /**
      * @param rendered the text of a configuration that the server rendered
@@ -73,30 +70,20 @@ public final class CheckCalls implements AutoCloseable {
         if (!busy.add(question)) {
             return;
         }
-        try {
-            threads.execute(() -> {
-                try {
-                    places.acquire();
+        threads.run(
+                "ask the check " + question,
+                () -> {
                     try {
-                        answered.accept(question.rollout(), answerAnyway(question));
+                        places.acquire();
+                        try {
+                            answered.accept(question.rollout(), answerAnyway(question));
+                        } finally {
+                            places.release();
+                        }
                     } finally {
-                        places.release();
+                        busy.remove(question);
                     }
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                } catch (RuntimeException e) {
-                    // Whoever is interrupted at the stop may say so in many ways.
-                    LOG.log(
-                            threads.isShutdown() ? Level.DEBUG : Level.ERROR,
-                            "could not ask the check " + question,
-                            e);
-                } finally {
-                    busy.remove(question);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "the server stops, so it asks no checks");
-        }
+                });
     }
 
     /** Without any answer the wave would wait, and nobody who looks at it could tell for what. */
@@ -184,7 +171,6 @@ public final class CheckCalls implements AutoCloseable {
     /** Questions that are under way end; the next leader repeats them. */
     @Override
     public void close() {
-        threads.shutdownNow();
         threads.close();
     }
 }

@@ -27,9 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -56,7 +53,7 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
     private final Consumer<Effect.Notify> notices;
     private final InstantSource clock;
     private final Set<RolloutId> busy = ConcurrentHashMap.newKeySet();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final CallThreads threads = new CallThreads();
 
     /** The rollouts that want the updates. */
     public interface Wishes {
@@ -98,7 +95,7 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
     @Override
     public void start(Effect.StartUpdates updates) {
         if (busy.add(updates.rollout())) {
-            run(
+            threads.run(
                     "start updates of rollout " + updates.rollout(),
                     () -> {
                         try {
@@ -112,34 +109,9 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
 
     @Override
     public void cancel(Effect.CancelUpdates updates) {
-        run("take back updates of rollout " + updates.rollout(), () -> withdrawPatiently(updates));
-    }
-
-    /** Work that ends when the server does. */
-    private interface Task {
-        void run() throws InterruptedException;
-    }
-
-    private void run(String what, Task task) {
-        try {
-            threads.execute(() -> {
-                try {
-                    task.run();
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                } catch (LaunchException e) {
-                    LOG.log(Level.WARNING, "could not {0}: {1}", what, e.text());
-                } catch (RuntimeException e) {
-                    // Whoever is interrupted at the stop may say so in many ways.
-                    LOG.log(
-                            threads.isShutdown() ? Level.DEBUG : Level.ERROR,
-                            "could not " + what,
-                            e);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "the server stops, so it does not {0}", what);
-        }
+        threads.run(
+                "take back updates of rollout " + updates.rollout(),
+                () -> withdrawPatiently(updates));
     }
 
     private void launch(Effect.StartUpdates updates) throws InterruptedException {
@@ -301,7 +273,6 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
     /** Calls that are under way end; the next leader repeats them. */
     @Override
     public void close() {
-        threads.shutdownNow();
         threads.close();
     }
 }

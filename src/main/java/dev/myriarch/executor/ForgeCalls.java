@@ -59,7 +59,7 @@ final class ForgeCalls {
 
     /** Asks for a change that has to succeed. */
     Map<String, Value> call(String method, String path, Map<String, Value> body) {
-        return Answers.fields(value(send(method, path, body), path));
+        return value(send(method, path, body), path).entriesOrEmpty();
     }
 
     /** Asks for something that may as well be so already, or is only nice to have. */
@@ -178,7 +178,7 @@ final class ForgeCalls {
             text.append(each instanceof Value.Text(String line) ? line : "");
         }
         for (Value each : Answers.list(fields, "errors")) {
-            String more = Answers.text(Answers.fields(each), "message");
+            String more = Answers.text(each.entriesOrEmpty(), "message");
             text.append(more.isEmpty() ? "" : "; " + more);
         }
         String plain = text.toString();

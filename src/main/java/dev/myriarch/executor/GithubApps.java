@@ -1,6 +1,7 @@
 package dev.myriarch.executor;
 
 import dev.myriarch.base.Base64Url;
+import dev.myriarch.base.Pem;
 import dev.myriarch.base.Secret;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
@@ -15,15 +16,13 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Tokens that GitHub gives to an App, each for one repository. They last an hour, and are kept
@@ -31,9 +30,6 @@ import java.util.regex.Pattern;
  */
 final class GithubApps {
     private static final Duration LIFE = Duration.ofMinutes(50);
-    private static final Pattern PEM =
-            Pattern.compile(
-                    "-----BEGIN (RSA )?PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END (RSA )?PRIVATE KEY-----");
 
     /** What PKCS#8 says before the length of an RSA key: version 0 and the algorithm. */
     private static final byte[] RSA =
@@ -110,14 +106,16 @@ final class GithubApps {
     }
 
     private static PrivateKey privateKey(Secret key) {
-        Matcher pem = PEM.matcher(key.reveal());
-        if (!pem.find()) {
-            throw new LaunchException(
-                    "the key of the GitHub App is no -----BEGIN RSA PRIVATE KEY----- in PEM");
-        }
         try {
-            byte[] der = Base64.getMimeDecoder().decode(pem.group(2));
-            byte[] whole = pem.group(1) == null ? der : sequence(der);
+            byte[] whole =
+                    Stream.concat(
+                                    Pem.read("RSA PRIVATE KEY", key.reveal()).stream()
+                                            .map(GithubApps::sequence),
+                                    Pem.read("PRIVATE KEY", key.reveal()).stream())
+                            .findFirst()
+                            .orElseThrow(() ->
+                                    new LaunchException(
+                                            "the key of the GitHub App is no -----BEGIN RSA PRIVATE KEY----- in PEM"));
             return KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(whole));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new LaunchException("the key of the GitHub App is damaged", e);

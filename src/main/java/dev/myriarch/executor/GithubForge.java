@@ -40,15 +40,15 @@ final class GithubForge implements Forge {
     @Override
     public Optional<String> head(String branch) {
         return calls.find(repository + "/git/ref/heads/" + encodedPath(branch))
-                .map(ref -> Answers.fields(Answers.fields(ref).get("object")))
+                .map(ref -> ref.at("object").entriesOrEmpty())
                 .map(commit -> Answers.text(commit, "sha"));
     }
 
     @Override
     public List<String> branches(String prefix) {
         return calls.find(repository + "/git/matching-refs/heads/" + encodedPath(prefix)).stream()
-                .flatMap(found -> Answers.elements(found).stream())
-                .map(ref -> Answers.text(Answers.fields(ref), "ref"))
+                .flatMap(found -> found.elementsOrEmpty().stream())
+                .map(ref -> Answers.text(ref.entriesOrEmpty(), "ref"))
                 .filter(ref -> ref.startsWith("refs/heads/" + prefix))
                 .map(ref -> ref.substring("refs/heads/".length()))
                 .toList();
@@ -71,7 +71,7 @@ final class GithubForge implements Forge {
     public Content read(String branch, String file) {
         Map<String, Value> found =
                 calls.find(contents(file) + "?ref=" + encoded(branch))
-                        .map(Answers::fields)
+                        .map(Value::entriesOrEmpty)
                         .orElseThrow(() ->
                                 new LaunchException(
                                         "the branch %s has no file %s".formatted(branch, file)));
@@ -105,10 +105,13 @@ final class GithubForge implements Forge {
                 "/pulls?state=all&sort=created&direction=desc&per_page=1&head="
                         + encoded(owner + ":" + branch);
         return calls.find(repository + query).stream()
-                .flatMap(found -> Answers.elements(found).stream())
-                .map(Answers::fields)
+                .flatMap(found -> found.elementsOrEmpty().stream())
+                .map(Value::entriesOrEmpty)
                 .filter(found ->
-                        Answers.text(Answers.fields(found.get("head")), "ref").equals(branch))
+                        Answers.text(
+                                        found.getOrDefault("head", Value.ofNull()).entriesOrEmpty(),
+                                        "ref")
+                                .equals(branch))
                 .findFirst()
                 .map(found -> request(branch, found));
     }

@@ -32,7 +32,7 @@ final class GitlabForge implements Forge {
     @Override
     public Optional<String> head(String branch) {
         return calls.find(project + "/repository/branches/" + encoded(branch))
-                .map(found -> Answers.fields(Answers.fields(found).get("commit")))
+                .map(found -> found.at("commit").entriesOrEmpty())
                 .map(commit -> Answers.text(commit, "id"));
     }
 
@@ -40,8 +40,8 @@ final class GitlabForge implements Forge {
     public List<String> branches(String prefix) {
         String query = "/repository/branches?per_page=100&search=" + encoded("^" + prefix);
         return calls.find(project + query).stream()
-                .flatMap(found -> Answers.elements(found).stream())
-                .map(branch -> Answers.text(Answers.fields(branch), "name"))
+                .flatMap(found -> found.elementsOrEmpty().stream())
+                .map(branch -> Answers.text(branch.entriesOrEmpty(), "name"))
                 .filter(name -> name.startsWith(prefix))
                 .toList();
     }
@@ -63,7 +63,7 @@ final class GitlabForge implements Forge {
     public Content read(String branch, String file) {
         Map<String, Value> found =
                 calls.find(file(file) + "?ref=" + encoded(branch))
-                        .map(Answers::fields)
+                        .map(Value::entriesOrEmpty)
                         .orElseThrow(() ->
                                 new LaunchException(
                                         "the branch %s has no file %s".formatted(branch, file)));
@@ -93,8 +93,8 @@ final class GitlabForge implements Forge {
                 "/merge_requests?state=all&order_by=created_at&sort=desc&per_page=20&source_branch="
                         + encoded(branch);
         return calls.find(project + query).stream()
-                .flatMap(found -> Answers.elements(found).stream())
-                .map(Answers::fields)
+                .flatMap(found -> found.elementsOrEmpty().stream())
+                .map(Value::entriesOrEmpty)
                 // A fork may have a branch of the same name.
                 .filter(found ->
                         Optional.ofNullable(found.get("source_project_id"))
@@ -143,9 +143,9 @@ final class GitlabForge implements Forge {
     /** The number of a person; the API takes no names. */
     private Optional<Value> person(String name) {
         return calls.find("/users?username=" + encoded(name)).stream()
-                .flatMap(found -> Answers.elements(found).stream())
+                .flatMap(found -> found.elementsOrEmpty().stream())
                 .findFirst()
-                .map(found -> Value.of(number(Answers.fields(found), "id")));
+                .map(found -> Value.of(number(found.entriesOrEmpty(), "id")));
     }
 
     @Override

@@ -111,7 +111,7 @@ final class WebhookLauncher implements Launcher {
     private static Map<AgentId, String> refused(HttpAnswer reply) {
         Map<AgentId, String> refused = new HashMap<>();
         for (Value each : Answers.list(Answers.fields(reply), "failed")) {
-            Map<String, Value> fields = Answers.fields(each);
+            Map<String, Value> fields = each.entriesOrEmpty();
             AgentId.parse(Answers.text(fields, "agentId"))
                     .ifPresent(agent -> refused.put(agent, message(fields)));
         }

@@ -4,6 +4,7 @@ import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
 import dev.myriarch.base.Secret;
 import dev.myriarch.base.Value;
+import dev.myriarch.json.Json;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -141,7 +142,7 @@ final class Decoders {
     static MyriarchException wrongType(String path, String expected, Value actual) {
         return new MyriarchException(
                 ErrorCode.BAD_REQUEST,
-                subject(path) + " must be " + expected + ", not " + describe(actual));
+                subject(path) + " must be " + expected + ", not " + Json.typeOf(actual));
     }
 
     static MyriarchException invalid(String path, String what) {
@@ -150,17 +151,5 @@ final class Decoders {
 
     static String subject(String path) {
         return path.isEmpty() ? "the body" : "field " + path;
-    }
-
-    private static String describe(Value value) {
-        return switch (value) {
-            case Value.Text _ -> "a string";
-            case Value.Int _ -> "an integer";
-            case Value.Decimal _ -> "a decimal number";
-            case Value.Bool _ -> "a boolean";
-            case Value.Null _ -> "null";
-            case Value.Sequence _ -> "a list";
-            case Value.Mapping _ -> "an object";
-        };
     }
 }

@@ -82,4 +82,17 @@ public final class Json {
     private static JsonException tooLarge(JsonLimits limits) {
         return new JsonException("it is larger than " + limits.maximumBytes() + " bytes", 1, 1);
     }
+
+    /** The type of a value as a message names it: "a string", "an object". */
+    public static String typeOf(Value value) {
+        return switch (value) {
+            case Value.Text _ -> "a string";
+            case Value.Int _ -> "an integer";
+            case Value.Decimal _ -> "a number with a fraction";
+            case Value.Bool _ -> "a boolean";
+            case Value.Null _ -> "null";
+            case Value.Sequence _ -> "a list";
+            case Value.Mapping _ -> "an object";
+        };
+    }
 }

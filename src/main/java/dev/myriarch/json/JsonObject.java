@@ -72,7 +72,8 @@ public final class JsonObject {
             return new JsonObject(entries, place);
         }
         String name = place.path.isEmpty() ? place.what : place.path;
-        throw new MyriarchException(place.shape, name + " must be an object, not " + nameOf(value));
+        throw new MyriarchException(
+                place.shape, name + " must be an object, not " + Json.typeOf(value));
     }
 
     /** Refuses fields that are not among {@code keys}. */
@@ -225,23 +226,11 @@ public final class JsonObject {
 
     private MyriarchException wrongType(String key, String wanted, Value value) {
         return new MyriarchException(
-                place.shape, describe(key) + " must be " + wanted + ", not " + nameOf(value));
+                place.shape, describe(key) + " must be " + wanted + ", not " + Json.typeOf(value));
     }
 
     private String describe(String key) {
         String field = place.field(Objects.requireNonNull(key, "key"));
         return place.shape == ErrorCode.INTERNAL ? place.what + ": " + field : field;
-    }
-
-    private static String nameOf(Value value) {
-        return switch (value) {
-            case Value.Text _ -> "a string";
-            case Value.Int _ -> "an integer";
-            case Value.Decimal _ -> "a number with a fraction";
-            case Value.Bool _ -> "a boolean";
-            case Value.Null _ -> "null";
-            case Value.Sequence _ -> "a list";
-            case Value.Mapping _ -> "an object";
-        };
     }
 }

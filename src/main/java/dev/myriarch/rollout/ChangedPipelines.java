@@ -49,7 +49,7 @@ public final class ChangedPipelines {
 
     private static Map<String, Value> config(byte[] text) {
         List<YamlNode> documents = YamlReader.read(text, YamlLimits.defaults());
-        return documents.isEmpty() ? Map.of() : entries(documents.getFirst().toValue());
+        return documents.isEmpty() ? Map.of() : documents.getFirst().toValue().entriesOrEmpty();
     }
 
     private static Map<String, Value> pipelines(Map<String, Value> config) {
@@ -59,7 +59,7 @@ public final class ChangedPipelines {
     /** What is set for each component of a pipeline, in their order. */
     private static List<Optional<Value>> settings(Map<String, Value> config, Value pipeline) {
         List<Optional<Value>> settings = new ArrayList<>();
-        for (Value components : entries(pipeline).values()) {
+        for (Value components : pipeline.entriesOrEmpty().values()) {
             if (components instanceof Value.Sequence(List<Value> names)) {
                 for (Value name : names) {
                     for (String section : SECTIONS) {
@@ -75,10 +75,6 @@ public final class ChangedPipelines {
     }
 
     private static Map<String, Value> section(Map<String, Value> config, String name) {
-        return entries(config.getOrDefault(name, Value.ofNull()));
-    }
-
-    private static Map<String, Value> entries(Value value) {
-        return value instanceof Value.Mapping(Map<String, Value> entries) ? entries : Map.of();
+        return config.getOrDefault(name, Value.ofNull()).entriesOrEmpty();
     }
 }

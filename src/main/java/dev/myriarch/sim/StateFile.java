@@ -52,14 +52,16 @@ final class StateFile {
 
     private static Map<UUID, Memory> decode(Value root) {
         Map<String, RemoteConfig> configs = new HashMap<>();
-        map(root, "configurations")
+        root.at("configurations")
+                .entriesOrEmpty()
                 .forEach((hash, body) ->
                         configs.put(
                                 hash,
                                 new RemoteConfig(
                                         ByteString.copyFrom(HEX.parseHex(hash)), text(body))));
         Map<UUID, Memory> memories = new HashMap<>();
-        map(root, "hosts")
+        root.at("hosts")
+                .entriesOrEmpty()
                 .forEach((uid, host) -> {
                     RemoteConfig config = configs.get(text(host, "configuration"));
                     if (config != null) {
@@ -73,13 +75,6 @@ final class StateFile {
                     }
                 });
         return memories;
-    }
-
-    private static Map<String, Value> map(Value root, String key) {
-        return root instanceof Value.Mapping(Map<String, Value> entries)
-                        && entries.get(key) instanceof Value.Mapping(Map<String, Value> below)
-                ? below
-                : Map.of();
     }
 
     private static String text(Value host, String key) {

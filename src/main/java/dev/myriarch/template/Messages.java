@@ -24,16 +24,7 @@ final class Messages {
     }
 
     private static boolean isShown(int character) {
-        return switch (Character.getType(character)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.PRIVATE_USE,
-                    Character.UNASSIGNED,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR ->
-                    false;
-            default -> true;
-        };
+        return GoQuote.isPrintable(character)
+                || Character.getType(character) == Character.SPACE_SEPARATOR;
     }
 }

@@ -26,7 +26,7 @@ final class ProofJson {
     }
 
     static List<ConfigProof.Difference> differences(Value paths) {
-        return elements(paths, "differences").stream()
+        return paths.at("differences").elementsOrEmpty().stream()
                 .map(ProofJson::texts)
                 .filter(parts -> parts.size() == 3)
                 .map(parts -> new ConfigProof.Difference(parts.get(0), parts.get(1), parts.get(2)))
@@ -34,14 +34,7 @@ final class ProofJson {
     }
 
     static List<String> leftOut(Value paths) {
-        return texts(new Value.Sequence(elements(paths, "leftOut")));
-    }
-
-    private static List<Value> elements(Value paths, String key) {
-        return paths instanceof Value.Mapping(Map<String, Value> entries)
-                        && entries.get(key) instanceof Value.Sequence(List<Value> elements)
-                ? elements
-                : List.of();
+        return texts(new Value.Sequence(paths.at("leftOut").elementsOrEmpty()));
     }
 
     private static List<String> texts(Value list) {

@@ -41,18 +41,11 @@ public final class RenderedConfigStorePg implements RenderedConfigStore {
      * when another fleet had the same bytes first, perhaps of other layers.
      */
     public List<String> layers(String fleet, ConfigHash hash) {
-        return database
-                .one(
+        return database.one(
                         LAYERS,
                         parameters -> parameters.text(hash.hex()).text(fleet),
-                        row -> Json.read(row.text("layers")))
-                .filter(Value.Sequence.class::isInstance)
-                .map(layers -> ((Value.Sequence) layers).elements())
-                .orElse(List.of())
-                .stream()
-                .filter(Value.Text.class::isInstance)
-                .map(layer -> ((Value.Text) layer).value())
-                .toList();
+                        row -> Json.read(row.text("layers")).textsOrEmpty())
+                .orElse(List.of());
     }
 
     @Override

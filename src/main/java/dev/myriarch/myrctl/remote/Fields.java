@@ -49,8 +49,6 @@ public final class Fields {
     }
 
     public static List<Value> list(Value root, String path) {
-        return at(root, path).orElseGet(Value::ofNull) instanceof Value.Sequence(List<Value> all)
-                ? all
-                : List.of();
+        return at(root, path).orElseGet(Value::ofNull).elementsOrEmpty();
     }
 }

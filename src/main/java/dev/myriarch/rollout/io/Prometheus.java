@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a Prometheus, or whatever speaks its API, for one number. Whatever goes wrong is a {@link
@@ -114,9 +113,9 @@ public final class Prometheus {
     }
 
     private static CheckReply read(String host, HttpAnswer answer) {
-        Map<String, Value> fields = Map.of();
+        Value body = Value.ofNull();
         try {
-            fields = fields(Json.read(answer.body()));
+            body = Json.read(answer.body());
         } catch (JsonException e) {
             if (answer.status() == 200) {
                 return new CheckReply.Trouble(
@@ -124,21 +123,18 @@ public final class Prometheus {
             }
         }
         if (answer.status() != 200) {
-            String told = text(fields.get("error"));
+            String told = text(body.at("error"));
             return new CheckReply.Trouble(
                     "%s answered %d%s"
                             .formatted(host, answer.status(), told.isEmpty() ? "" : ": " + told));
         }
-        Optional<String> gap = gap(fields);
+        Optional<String> gap = gap(body);
         if (gap.isPresent()) {
             return new CheckReply.Trouble(host + " knows only a part" + gap.get());
         }
-        Map<String, Value> data = fields(fields.getOrDefault("data", Value.ofNull()));
-        List<Value> result =
-                data.get("result") instanceof Value.Sequence(List<Value> elements)
-                        ? elements
-                        : List.of();
-        return switch (text(data.get("resultType"))) {
+        Value data = body.at("data");
+        List<Value> result = data.at("result").elementsOrEmpty();
+        return switch (text(data.at("resultType"))) {
             case "scalar" -> number(result);
             case "vector" -> one(result);
             case "matrix", "string" ->
@@ -155,10 +151,8 @@ public final class Prometheus {
      * Why the answer misses data, as those say who ask several others. What is missing could be
      * what does not pass. Remarks about the query itself say what they are.
      */
-    private static Optional<String> gap(Map<String, Value> fields) {
-        List<Value> warnings =
-                fields.get("warnings") instanceof Value.Sequence(List<Value> all) ? all : List.of();
-        return warnings.stream()
+    private static Optional<String> gap(Value body) {
+        return body.at("warnings").elementsOrEmpty().stream()
                 .map(Prometheus::text)
                 .filter(warning -> !warning.startsWith("PromQL "))
                 .map(warning -> ": " + warning)
@@ -166,17 +160,14 @@ public final class Prometheus {
                 .or(() ->
                         Optional.of("")
                                 .filter(_ ->
-                                        fields.get("isPartial") instanceof Value.Bool(boolean is)
+                                        body.at("isPartial") instanceof Value.Bool(boolean is)
                                                 && is));
     }
 
     private static CheckReply one(List<Value> series) {
         return switch (series.size()) {
             case 0 -> new CheckReply.Nothing("the query gives nothing");
-            case 1 ->
-                    fields(series.getFirst()).get("value") instanceof Value.Sequence(var sample)
-                            ? number(sample)
-                            : number(List.of());
+            case 1 -> number(series.getFirst().at("value").elementsOrEmpty());
             default ->
                     new CheckReply.Trouble(
                             "the query gives %d series; put sum, max or avg around it"
@@ -203,12 +194,8 @@ public final class Prometheus {
         };
     }
 
-    private static Map<String, Value> fields(Value value) {
-        return value instanceof Value.Mapping(Map<String, Value> entries) ? entries : Map.of();
-    }
-
     /** What others say, without what would disturb a line. */
-    private static String text(@Nullable Value value) {
+    private static String text(Value value) {
         if (!(value instanceof Value.Text(String text))) {
             return "";
         }

@@ -1,6 +1,5 @@
 package dev.myriarch.rollout.pg;
 
-import dev.myriarch.base.Value;
 import dev.myriarch.db.Database;
 import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonObject;
@@ -46,7 +45,7 @@ public final class CheckFactsPg implements CheckFacts {
                         new NewError(
                                 row.text("pipeline"),
                                 row.text("component"),
-                                texts(Json.read(row.text("agents"))),
+                                Json.read(row.text("agents")).textsOrEmpty(),
                                 row.text("example")));
     }
 
@@ -57,14 +56,5 @@ public final class CheckFactsPg implements CheckFacts {
                         parameters -> parameters.uuid(rollout.uuid()).integer(wave),
                         row -> row.integer("agents"))
                 .orElse(0);
-    }
-
-    private static List<String> texts(Value value) {
-        return value instanceof Value.Sequence(List<Value> elements)
-                ? elements.stream()
-                        .filter(Value.Text.class::isInstance)
-                        .map(each -> ((Value.Text) each).value())
-                        .toList()
-                : List.of();
     }
 }

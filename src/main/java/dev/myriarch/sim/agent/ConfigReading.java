@@ -80,11 +80,11 @@ final class ConfigReading {
     }
 
     private List<String> extensions() {
-        return Trees.texts(Trees.map(config, "service").getOrDefault("extensions", Value.ofNull()));
+        return config.at("service").at("extensions").textsOrEmpty();
     }
 
     private static List<String> ids(Value pipeline, String role) {
-        return Trees.texts(Trees.map(pipeline).getOrDefault(role, Value.ofNull()));
+        return pipeline.at(role).textsOrEmpty();
     }
 
     /** In the words of a collector; the first one only, as there. */

@@ -34,23 +34,10 @@ final class Trees {
 
     /** What is at a path; an empty map when nothing is, or no map. */
     static Map<String, Value> map(Value tree, String... path) {
-        Value at = tree;
+        Value found = tree;
         for (String key : path) {
-            at =
-                    at instanceof Value.Mapping(Map<String, Value> entries)
-                            ? entries.getOrDefault(key, Value.ofNull())
-                            : Value.ofNull();
+            found = found.at(key);
         }
-        return at instanceof Value.Mapping(Map<String, Value> entries) ? entries : Map.of();
-    }
-
-    /** The texts of a list; empty when it is none. */
-    static List<String> texts(Value list) {
-        return list instanceof Value.Sequence(List<Value> elements)
-                ? elements.stream()
-                        .filter(Value.Text.class::isInstance)
-                        .map(text -> ((Value.Text) text).value())
-                        .toList()
-                : List.of();
+        return found.entriesOrEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.updater.relay;
 
+import dev.myriarch.base.Pem;
 import dev.myriarch.base.Sha256;
 import dev.myriarch.files.Trees;
 import dev.myriarch.http.PemFile;
@@ -16,7 +17,6 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Date;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -69,23 +69,12 @@ record RelayCertificate(Path certificateFile, Path keyFile, String sha256) {
                                     new JcaContentSignerBuilder("SHA256withECDSA")
                                             .build(pair.getPrivate()))
                             .getEncoded();
-            write(key, "PRIVATE KEY", pair.getPrivate().getEncoded());
+            Trees.writePrivate(key, Pem.write("PRIVATE KEY", pair.getPrivate().getEncoded()));
             // Written last: without it both are made anew.
-            write(certificate, "CERTIFICATE", encoded);
+            Trees.writePrivate(certificate, Pem.write("CERTIFICATE", encoded));
         } catch (GeneralSecurityException | OperatorCreationException impossible) {
             throw new IllegalStateException("this Java platform has no P-256", impossible);
         }
-    }
-
-    private static void write(Path file, String type, byte[] content) throws IOException {
-        String text =
-                "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-                        .formatted(
-                                type,
-                                Base64.getMimeEncoder(64, new byte[] {'\n'})
-                                        .encodeToString(content),
-                                type);
-        Trees.writePrivate(file, text);
     }
 
     TlsIdentity identity(InstantSource clock) {
