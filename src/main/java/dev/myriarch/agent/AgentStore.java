@@ -148,11 +148,6 @@ public interface AgentStore {
      */
     List<StoredEvent> events(AgentId id, Optional<Long> before, int limit);
 
-    /** The latest events. */
-    default List<AgentEvent> events(AgentId id, int limit) {
-        return events(id, Optional.empty(), limit).stream().map(StoredEvent::event).toList();
-    }
-
     /** Forgets an agent that is offline, with its history; false when there is none. */
     boolean delete(AgentId id);
 

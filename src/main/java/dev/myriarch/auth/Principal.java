@@ -16,11 +16,6 @@ public record Principal(String reference, String displayName, Rights rights) {
         Objects.requireNonNull(rights, "rights");
     }
 
-    /** With a role for all fleets. */
-    public Principal(String reference, String displayName, Role role) {
-        this(reference, displayName, Rights.everywhere(role));
-    }
-
     public Role role() {
         return rights.role();
     }

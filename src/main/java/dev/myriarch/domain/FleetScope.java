@@ -24,11 +24,6 @@ public record FleetScope(Optional<Set<String>> seen, Optional<Set<String>> chang
         changed = common(seen, changed);
     }
 
-    /** These fleets, and nothing of others. */
-    public static FleetScope only(Set<String> fleets) {
-        return new FleetScope(Optional.of(fleets), Optional.of(fleets));
-    }
-
     private static Set<String> sorted(Set<String> names) {
         return Collections.unmodifiableSet(new TreeSet<>(names));
     }

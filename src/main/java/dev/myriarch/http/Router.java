@@ -86,15 +86,7 @@ public final class Router implements HttpHandler {
                                     info.requestId())
                             .withHeader("Retry-After", RoutedRequest.RETRY_AFTER);
         }
-        try {
-            ResponseSender.send(exchange, info, response);
-        } finally {
-            options.observer()
-                    .answered(
-                            exchange.getRequestMethod(),
-                            RequestInfo.operation(exchange),
-                            exchange.getResponseCode());
-        }
+        ResponseSender.send(exchange, info, response);
     }
 
     private ApiResponse respond(HttpExchange exchange, RequestInfo info) throws IOException {

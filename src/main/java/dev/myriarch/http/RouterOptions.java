@@ -15,16 +15,7 @@ public record RouterOptions(
         int maxBodyBytes,
         Map<String, Integer> bodyLimits,
         ClientAddress clients,
-        InstantSource clock,
-        Observer observer) {
-    /** Told about every answer, such as by metrics. Must not throw. */
-    @FunctionalInterface
-    public interface Observer {
-        /**
-         * @param operationId of the route, {@code -} when none matched
-         */
-        void answered(String method, String operationId, int status);
-    }
+        InstantSource clock) {
 
     public RouterOptions {
         if (!basePath.startsWith("/") || basePath.endsWith("/")) {
@@ -38,15 +29,11 @@ public record RouterOptions(
 
     public static RouterOptions of(
             String basePath, int maxBodyBytes, ClientAddress clients, InstantSource clock) {
-        return new RouterOptions(basePath, maxBodyBytes, Map.of(), clients, clock, (_, _, _) -> {});
+        return new RouterOptions(basePath, maxBodyBytes, Map.of(), clients, clock);
     }
 
     public RouterOptions withBodyLimits(Map<String, Integer> limits) {
-        return new RouterOptions(basePath, maxBodyBytes, limits, clients, clock, observer);
-    }
-
-    public RouterOptions withObserver(Observer other) {
-        return new RouterOptions(basePath, maxBodyBytes, bodyLimits, clients, clock, other);
+        return new RouterOptions(basePath, maxBodyBytes, limits, clients, clock);
     }
 
     int bodyLimit(String operationId) {

@@ -87,7 +87,7 @@ public final class LiveHub implements AutoCloseable {
         }
     }
 
-    /** For metrics. */
+    /** The number of open streams. */
     public int clients() {
         lock.lock();
         try {

@@ -36,11 +36,6 @@ public final class Counter implements Metric {
         series.get(labels).add(amount);
     }
 
-    /** For tests and health pages. */
-    public double value(String... labels) {
-        return series.get(labels).sum();
-    }
-
     @Override
     public MetricRegistry.Definition definition() {
         return definition;

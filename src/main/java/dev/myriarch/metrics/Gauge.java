@@ -39,10 +39,6 @@ public final class Gauge implements Metric {
         series.get(labels).add(step);
     }
 
-    public double value(String... labels) {
-        return series.get(labels).get();
-    }
-
     /** Sets these series and forgets all others, such as those of a fleet that is gone. */
     public void replaceAll(Map<List<String>, Double> values) {
         series.retain(values.keySet());

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** The hosts of a profile. The same profile and number give the same hosts. */
@@ -42,11 +41,6 @@ public final class Population {
         this.profile = profile;
         this.components = components;
         this.hosts = List.copyOf(hosts);
-    }
-
-    /** Nobody. */
-    public static Population none() {
-        return of(new Profile(0, Optional.empty(), 1, List.of()), 0);
     }
 
     /**

@@ -25,8 +25,4 @@ public record SimOptions(
     public SimOptions withState(Optional<Path> other) {
         return new SimOptions(target, population, updaters, fakeDownloads, other, hopeless);
     }
-
-    SimOptions withHopeless(Consumer<String> other) {
-        return new SimOptions(target, population, updaters, fakeDownloads, state, other);
-    }
 }

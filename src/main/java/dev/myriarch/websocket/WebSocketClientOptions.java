@@ -12,8 +12,4 @@ public record WebSocketClientOptions(Duration handshakeTimeout, WebSocketOptions
             throw new IllegalArgumentException("handshakeTimeout must be positive");
         }
     }
-
-    public static WebSocketClientOptions defaults() {
-        return new WebSocketClientOptions(Duration.ofSeconds(30), WebSocketOptions.defaults());
-    }
 }

@@ -89,18 +89,6 @@ public record WebSocketOptions(
                 memory);
     }
 
-    public WebSocketOptions withMessageTimeout(Duration other) {
-        return new WebSocketOptions(
-                maxMessageBytes,
-                pingInterval,
-                pongTimeout,
-                sendTimeout,
-                closeTimeout,
-                other,
-                compression,
-                memory);
-    }
-
     public WebSocketOptions withCompression(boolean other) {
         return new WebSocketOptions(
                 maxMessageBytes,

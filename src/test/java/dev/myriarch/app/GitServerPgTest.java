@@ -6,6 +6,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.config.Config;
 import dev.myriarch.config.Mode;
 import dev.myriarch.sim.Population;
+import dev.myriarch.sim.Profile;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.GitHttpServer;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -239,7 +241,7 @@ final class GitServerPgTest {
                                 Optional.of(file),
                                 new ConfigFiles.Sources(
                                         Optional.empty(), Optional.empty(), Optional.empty()),
-                                Population.none(),
+                                Population.of(new Profile(0, Optional.empty(), 1, List.of()), 0),
                                 Optional.empty()),
                         folder.resolve("nowhere"));
         try (DevServer server = DevServer.start(options, InstantSource.system(), () -> {})) {

@@ -6,9 +6,9 @@ import dev.myriarch.domain.AgentId;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.testing.AgentMessages;
+import dev.myriarch.testing.WebSocketDefaults;
 import dev.myriarch.websocket.WebSocket;
 import dev.myriarch.websocket.WebSocketClient;
-import dev.myriarch.websocket.WebSocketClientOptions;
 import dev.myriarch.websocket.WebSocketHandler;
 import java.io.IOException;
 import java.net.URI;
@@ -59,7 +59,7 @@ final class GoodAgents implements AutoCloseable {
                     client.connect(
                             endpoint,
                             Map.of("Authorization", "Bearer " + token),
-                            WebSocketClientOptions.defaults(),
+                            WebSocketDefaults.CLIENT,
                             this);
             if (!(result instanceof WebSocketClient.Result.Opened(WebSocket opened))) {
                 throw new IOException("not let in: " + result);

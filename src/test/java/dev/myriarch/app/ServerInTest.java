@@ -3,10 +3,12 @@ package dev.myriarch.app;
 import dev.myriarch.config.ConfigLoader;
 import dev.myriarch.config.Mode;
 import dev.myriarch.sim.Population;
+import dev.myriarch.sim.Profile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,7 +21,10 @@ final class ServerInTest {
      * @param repository folder with the GitOps objects
      */
     static DevServer start(Path settings, Path repository) {
-        return start(settings, repository, Population.none());
+        return start(
+                settings,
+                repository,
+                Population.of(new Profile(0, Optional.empty(), 1, List.of()), 0));
     }
 
     /** As {@link #start(Path, Path)} with simulated agents. */

@@ -3,8 +3,8 @@ package dev.myriarch.assignment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.api.SampleAgents;
-import dev.myriarch.domain.FleetScope;
 import dev.myriarch.testing.LayeredBlueprints;
+import dev.myriarch.testing.Scopes;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -21,13 +21,13 @@ final class AgentExplanationTest {
                         "",
                         () -> false);
         assertThat(explanation.fleet()).isPresent();
-        assertThat(explanation.within(FleetScope.only(Set.of("stores"))))
+        assertThat(explanation.within(Scopes.only(Set.of("stores"))))
                 .satisfies(own -> {
                     assertThat(own.fleet()).isEqualTo(explanation.fleet());
                     assertThat(own.rendering()).isEqualTo(explanation.rendering());
                 });
 
-        AgentExplanation told = explanation.within(FleetScope.only(Set.of("rest")));
+        AgentExplanation told = explanation.within(Scopes.only(Set.of("rest")));
 
         assertThat(told.fleet()).isEmpty();
         assertThat(told.rendering()).isEmpty();

@@ -9,6 +9,7 @@ import dev.myriarch.assignment.pg.AssignmentStorePg;
 import dev.myriarch.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.db.Database;
 import dev.myriarch.domain.ConfigHash;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.WatchedDatabase;
 import java.util.List;
@@ -60,7 +61,7 @@ final class StoredAgents {
 
     /** The oldest first. */
     List<AgentEvent> events(int number) {
-        return store.events(TestAgents.id(number), MANY).reversed();
+        return AgentEvents.latest(store, TestAgents.id(number), MANY).reversed();
     }
 
     /**

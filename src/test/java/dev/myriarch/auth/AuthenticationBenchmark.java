@@ -1,7 +1,7 @@
 package dev.myriarch.auth;
 
-import dev.myriarch.domain.FleetScope;
 import dev.myriarch.testing.DirectBus;
+import dev.myriarch.testing.Scopes;
 import dev.myriarch.testing.TestDatabase;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -27,7 +27,7 @@ final class AuthenticationBenchmark {
             InstantSource clock = InstantSource.system();
             StoredCredentials stores = new StoredCredentials(database);
             ApiToken token = Samples.apiToken(Role.OPERATOR);
-            Rights limited = new Rights(Role.OPERATOR, FleetScope.only(Set.of("edge", "shops")));
+            Rights limited = new Rights(Role.OPERATOR, Scopes.only(Set.of("edge", "shops")));
             stores.put(
                     Samples.API_TOKEN,
                     new ApiToken(

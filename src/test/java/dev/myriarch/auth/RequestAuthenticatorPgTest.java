@@ -44,7 +44,9 @@ final class RequestAuthenticatorPgTest {
         Caller caller = known(authenticate(BEARER, Optional.empty()));
 
         assertThat(caller.principal())
-                .isEqualTo(new Principal("token:" + token.id(), "ci", Role.OPERATOR));
+                .isEqualTo(
+                        new Principal(
+                                "token:" + token.id(), "ci", Rights.everywhere(Role.OPERATOR)));
         assertThat(caller.session()).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.auth.oidc.ProvedUser;
 import dev.myriarch.domain.FleetScope;
+import dev.myriarch.testing.Scopes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,7 +63,7 @@ final class RoleMappingTest {
     @Test
     void aGroupMayHaveARoleForSomeFleets() {
         assertThat(MAPPING.rightsOf(user("1", false, "edge-ops")))
-                .contains(new Rights(Role.OPERATOR, FleetScope.only(Set.of("edge-de", "edge-fr"))));
+                .contains(new Rights(Role.OPERATOR, Scopes.only(Set.of("edge-de", "edge-fr"))));
         assertThat(MAPPING.rightsOf(user("1", false, "edge-ops", "staff")))
                 .as("viewers of everything go on seeing the others")
                 .contains(

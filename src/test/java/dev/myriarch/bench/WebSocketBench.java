@@ -1,7 +1,7 @@
 package dev.myriarch.bench;
 
+import dev.myriarch.testing.WebSocketDefaults;
 import dev.myriarch.websocket.WebSocketClient;
-import dev.myriarch.websocket.WebSocketClientOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -137,11 +137,7 @@ public final class WebSocketBench implements AutoCloseable {
     }
 
     private boolean openOne() {
-        return client.connect(
-                        uri,
-                        Map.of(),
-                        WebSocketClientOptions.defaults(),
-                        new HttpBenchServer.Silent())
+        return client.connect(uri, Map.of(), WebSocketDefaults.CLIENT, new HttpBenchServer.Silent())
                 instanceof WebSocketClient.Result.Opened;
     }
 

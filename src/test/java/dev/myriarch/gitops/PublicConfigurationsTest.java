@@ -2,6 +2,7 @@ package dev.myriarch.gitops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.Samples;
 import dev.myriarch.testing.TestRepository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * them.
  */
 final class PublicConfigurationsTest {
-    private static final Path ROOT = Path.of("../shared/samples/collector-configs");
 
     /** What is said about a configuration that works, and is right. */
     private static final Set<String> HINTS =
@@ -37,8 +36,7 @@ final class PublicConfigurationsTest {
 
     @Test
     void configurationsThatWorkHaveNoFinding() throws IOException {
-        assumeThatTheyAreThere();
-        List<String[]> expected = table(ROOT.resolve("expected.tsv"));
+        List<String[]> expected = table(root().resolve("expected.tsv"));
         List<String> wrong = new ArrayList<>();
         List<Path> files = files();
         for (Path file : files) {
@@ -64,13 +62,12 @@ final class PublicConfigurationsTest {
 
     @Test
     void mistakesThatACollectorRefusesAreTold() throws IOException {
-        assumeThatTheyAreThere();
         List<String> missed = new ArrayList<>();
-        List<String[]> mutants = table(ROOT.resolve("mutants/mutants.tsv"));
+        List<String[]> mutants = table(root().resolve("mutants/mutants.tsv"));
         for (String[] mutant : mutants) {
             String place = "spec.config." + mutant[3].replaceAll("\\.(\\d+)(?=\\.|$)", "[$1]");
             boolean told =
-                    issues(ROOT.resolve("mutants/" + mutant[0] + ".yaml")).stream()
+                    issues(root().resolve("mutants/" + mutant[0] + ".yaml")).stream()
                             .anyMatch(issue -> issue.path().startsWith(place));
             if (!told) {
                 missed.add("%s %s %s".formatted(mutant[0], mutant[1], place));
@@ -79,14 +76,6 @@ final class PublicConfigurationsTest {
 
         assertThat(mutants).hasSizeGreaterThan(400);
         assertThat(missed).hasSizeLessThanOrEqualTo(MISSED);
-    }
-
-    private static void assumeThatTheyAreThere() {
-        boolean there = Files.isDirectory(ROOT);
-        if (!there) {
-            System.out.println("SKIPPED: there are no public configurations at " + ROOT);
-        }
-        Assumptions.assumeTrue(there);
     }
 
     /** Errors and warnings about the blueprint that holds the configuration. */
@@ -115,7 +104,7 @@ final class PublicConfigurationsTest {
     }
 
     private static List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(ROOT)) {
+        try (Stream<Path> files = Files.list(root())) {
             return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
         }
     }
@@ -125,5 +114,9 @@ final class PublicConfigurationsTest {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> line.split("\t", -1))
                 .toList();
+    }
+
+    private static Path root() {
+        return Samples.folder("collector-configs", PublicConfigurationsTest.class);
     }
 }

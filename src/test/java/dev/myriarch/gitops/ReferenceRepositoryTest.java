@@ -6,6 +6,7 @@ import dev.myriarch.blueprint.ComponentSet;
 import dev.myriarch.blueprint.RenderRequest;
 import dev.myriarch.blueprint.RenderResult;
 import dev.myriarch.json.JsonObject;
+import dev.myriarch.testing.Samples;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.TestFactory;
  * It is no part of the project; where it does not lie beside the checkout, a line says so.
  */
 final class ReferenceRepositoryTest {
-    private static final Path ROOT = Path.of("../shared/samples/reference-repository");
 
     /** What the cases in {@code invalid} lie over; each file is in one of them. */
     private static final Map<String, String> BASE =
@@ -35,20 +35,10 @@ final class ReferenceRepositoryTest {
                     "fleets/all.yaml", "invalid_pipeline",
                     "samples/agents/a.yaml", "missing_field");
 
-    private static boolean isThere() {
-        boolean there = Files.isDirectory(ROOT);
-        if (!there) {
-            System.out.println("SKIPPED: there is no reference repository at " + ROOT);
-        }
-        return there;
-    }
-
     @Test
     void theRepositoryIsValidAndRendersTheSameBytes() {
-        if (!isThere()) {
-            return;
-        }
-        SnapshotValidator.Result result = validate(files(ROOT.resolve("gitops")), Optional.empty());
+        SnapshotValidator.Result result =
+                validate(files(root().resolve("gitops")), Optional.empty());
         assertThat(result.issues()).filteredOn(Issue::isError).isEmpty();
         Snapshot snapshot = result.snapshot().orElseThrow();
         assertThat(snapshot.samples()).hasSize(6);
@@ -62,7 +52,7 @@ final class ReferenceRepositoryTest {
             JsonObject golden = golden(sample.name());
             assertThat(new String(rendered.body(), StandardCharsets.UTF_8))
                     .as(sample.name())
-                    .isEqualTo(text(ROOT.resolve("golden/" + sample.name() + ".yaml")));
+                    .isEqualTo(text(root().resolve("golden/" + sample.name() + ".yaml")));
             assertThat(rendered.hash().hex()).isEqualTo(golden.text("hash"));
             assertThat(fleet.name()).isEqualTo(golden.text("fleet"));
             assertThat(rendered.layers()).isEqualTo(golden.texts("layers"));
@@ -76,15 +66,12 @@ final class ReferenceRepositoryTest {
     }
 
     private static JsonObject golden(String name) {
-        return JsonObject.readStored(text(ROOT.resolve("golden/" + name + ".result.json")), name);
+        return JsonObject.readStored(text(root().resolve("golden/" + name + ".result.json")), name);
     }
 
     @TestFactory
     Stream<DynamicTest> everyBrokenRepositoryHasItsCode() {
-        if (!isThere()) {
-            return Stream.of(DynamicTest.dynamicTest("not there", () -> {}));
-        }
-        List<Path> cases = folders(ROOT.resolve("invalid"));
+        List<Path> cases = folders(root().resolve("invalid"));
         assertThat(cases).hasSize(37);
         return cases.stream()
                 .map(folder -> {
@@ -96,7 +83,7 @@ final class ReferenceRepositoryTest {
     private static void checkCode(Path folder, String code) {
         Map<String, byte[]> files = new TreeMap<>();
         BASE.forEach((path, from) ->
-                files.put(path, bytes(ROOT.resolve("invalid").resolve(from).resolve(path))));
+                files.put(path, bytes(root().resolve("invalid").resolve(from).resolve(path))));
         files(folder).forEach(file -> files.put(file.path(), file.content()));
         List<RepositoryFile> all = new ArrayList<>();
         files.forEach((path, body) -> all.add(new RepositoryFile(path, body)));
@@ -151,5 +138,9 @@ final class ReferenceRepositoryTest {
 
     private static String text(Path file) {
         return new String(bytes(file), StandardCharsets.UTF_8);
+    }
+
+    private static Path root() {
+        return Samples.folder("reference-repository", ReferenceRepositoryTest.class);
     }
 }

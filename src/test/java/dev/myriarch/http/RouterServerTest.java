@@ -7,9 +7,7 @@ import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
-import dev.myriarch.testing.Await;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -33,9 +31,6 @@ class RouterServerTest {
             RouterOptions.of("/api/v1", 100, new ClientAddress(List.of()), InstantSource.system())
                     .withBodyLimits(Map.of("large", 1000));
 
-    private static final Duration WAIT = Duration.ofSeconds(30);
-
-    private final List<String> observed = new CopyOnWriteArrayList<>();
     private final TestServer server;
     private final RawClient client;
 
@@ -56,13 +51,7 @@ class RouterServerTest {
                                     ErrorCode.UNAUTHORIZED, "sign in", request.requestId())
                             : next.handle(request);
                 };
-        Router router =
-                new Router(
-                        OPTIONS.withObserver((method, operation, status) ->
-                                observed.add(method + " " + operation + " " + status)),
-                        ROUTES,
-                        handlers,
-                        List.of(outer, inner));
+        Router router = new Router(OPTIONS, ROUTES, handlers, List.of(outer, inner));
         server = TestServer.start(HttpLimits.defaults(), router);
         client = server.raw();
     }
@@ -188,9 +177,6 @@ class RouterServerTest {
         assertThat(answer.header("Cache-Control")).contains("no-store");
         assertThat(answer.header("X-Content-Type-Options")).contains("nosniff");
         assertThat(answer.header("Strict-Transport-Security")).isEmpty();
-        // Observed once the answer is out, which the client may see first.
-        Await.until("the answer is observed", WAIT, () -> !observed.isEmpty());
-        assertThat(observed).containsExactly("GET getAgent 200");
     }
 
     @Test
@@ -213,7 +199,6 @@ class RouterServerTest {
             assertThat(answer.status()).as(path).isEqualTo(404);
             problem(answer, "not_found");
         }
-        Await.until("the answer is observed", WAIT, () -> observed.contains("GET - 404"));
     }
 
     @Test

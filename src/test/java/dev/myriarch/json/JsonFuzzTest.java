@@ -24,8 +24,8 @@ public class JsonFuzzTest {
         try {
             value = Json.read(input);
         } catch (JsonException refused) {
-            assertThat(refused.line()).isPositive();
-            assertThat(refused.column()).isPositive();
+            assertThat(refused.getMessage())
+                    .containsPattern("^invalid JSON at line [1-9][0-9]*, column [1-9]");
             return false;
         }
         String written = Json.write(value);

@@ -120,8 +120,6 @@ class JsonTest {
         JsonException failure =
                 catchThrowableOfType(
                         JsonException.class, () -> Json.read("{\n  \"é\": 1,\n  \"é\": 2\n}"));
-        assertThat(failure.line()).isEqualTo(3);
-        assertThat(failure.column()).isEqualTo(6);
         assertThat(failure)
                 .hasMessage("invalid JSON at line 3, column 6: the key \"é\" occurs twice");
     }

@@ -86,7 +86,7 @@ class MetricRegistryTest {
         for (int path = 0; path < SeriesMap.MOST + 500; path++) {
             counter.increment("p" + path);
         }
-        assertThat(counter.value("other")).isEqualTo(500);
+        assertThat(registry.expose()).contains("{path=\"other\"} 500\n");
         assertThat(counter.samples()).hasSize(SeriesMap.MOST + 1);
     }
 
@@ -104,8 +104,8 @@ class MetricRegistryTest {
                 });
             }
         }
-        assertThat(counter.value("x")).isEqualTo(5000);
-        assertThat(gauge.value()).isEqualTo(5000);
+        assertThat(registry.expose()).contains("{path=\"x\"} 5000\n");
+        assertThat(registry.expose()).contains("myriarch_level 5000\n");
     }
 
     @ParameterizedTest

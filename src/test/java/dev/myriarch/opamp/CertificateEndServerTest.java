@@ -10,6 +10,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.LastingTokens;
@@ -79,8 +80,8 @@ class CertificateEndServerTest {
         Await.until(
                 "the event",
                 TestReplica.LIMIT,
-                () -> store.events(ID, 1).getFirst().type().equals("disconnected"));
-        AgentEvent last = store.events(ID, 1).getFirst();
+                () -> AgentEvents.latest(store, ID, 1).getFirst().type().equals("disconnected"));
+        AgentEvent last = AgentEvents.latest(store, ID, 1).getFirst();
         assertThat(last.text()).isEqualTo("its certificate has expired");
         assertThat(last.details().entries()).containsEntry("reason", Value.of("credential_ended"));
         assertThat(store.find(ID).orElseThrow().connection().online()).isFalse();

@@ -13,6 +13,7 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.opamp.proto.KeyValue;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.TestDatabase;
@@ -344,7 +345,7 @@ class ClonePgTest {
         desk.clock.advance(Duration.ofMinutes(1));
         desk.desk.flush();
         desk.desk.flush();
-        List<AgentEvent> events = desk.store.events(ID, MANY).reversed();
+        List<AgentEvent> events = AgentEvents.latest(desk.store, ID, MANY).reversed();
         assertThat(events)
                 .extracting(AgentEvent::type)
                 .containsExactly(

@@ -13,6 +13,7 @@ import dev.myriarch.opamp.proto.AgentConfigFile;
 import dev.myriarch.opamp.proto.AgentConfigMap;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.EffectiveConfig;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.TestDatabase;
@@ -156,7 +157,7 @@ class ConfigProofPgTest {
                                 "127.0.0.1:23133",
                                 "0.0.0.0:1"));
         assertThat(proof.leftOut()).containsExactly("service.telemetry");
-        AgentEvent event = desk.store.events(SUPERVISOR, 1).getFirst();
+        AgentEvent event = AgentEvents.latest(desk.store, SUPERVISOR, 1).getFirst();
         assertThat(event.type()).isEqualTo("config_differs");
         assertThat(event.severity()).isEqualTo("warning");
 

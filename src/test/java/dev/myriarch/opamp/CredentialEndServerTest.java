@@ -17,6 +17,7 @@ import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
@@ -125,8 +126,12 @@ class CredentialEndServerTest {
         Await.until(
                 "the event",
                 TestReplica.LIMIT,
-                () -> store.events(id(number), 1).getFirst().type().equals("disconnected"));
-        AgentEvent last = store.events(id(number), 1).getFirst();
+                () ->
+                        AgentEvents.latest(store, id(number), 1)
+                                .getFirst()
+                                .type()
+                                .equals("disconnected"));
+        AgentEvent last = AgentEvents.latest(store, id(number), 1).getFirst();
         assertThat(last.text()).isEqualTo("its enrollment token was revoked or has expired");
         assertThat(last.details().entries()).containsEntry("reason", Value.of("credential_ended"));
         Connection connection = store.find(id(number)).orElseThrow().connection();

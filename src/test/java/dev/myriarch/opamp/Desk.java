@@ -24,6 +24,7 @@ import dev.myriarch.metrics.MetricRegistry;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.redaction.SecretRedactor;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRedactor;
@@ -202,7 +203,9 @@ final class Desk implements AutoCloseable {
 
     /** Types of the events of an agent, the oldest first. */
     List<String> eventTypes(AgentId id) {
-        return store.events(id, MANY).reversed().stream().map(AgentEvent::type).toList();
+        return AgentEvents.latest(store, id, MANY).reversed().stream()
+                .map(AgentEvent::type)
+                .toList();
     }
 
     /** The audit log, the oldest first. */

@@ -18,6 +18,7 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.RemoteConfigStatus;
 import dev.myriarch.opamp.proto.RemoteConfigStatuses;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
@@ -137,7 +138,9 @@ class FailedConfigServerTest {
     }
 
     private List<String> events() {
-        return store.events(ID, 100).reversed().stream().map(AgentEvent::type).toList();
+        return AgentEvents.latest(store, ID, 100).reversed().stream()
+                .map(AgentEvent::type)
+                .toList();
     }
 
     private void resync() {

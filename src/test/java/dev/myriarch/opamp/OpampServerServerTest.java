@@ -21,6 +21,7 @@ import dev.myriarch.opamp.proto.KeyValue;
 import dev.myriarch.opamp.proto.RemoteConfigStatus;
 import dev.myriarch.opamp.proto.RemoteConfigStatuses;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.LastingTokens;
@@ -172,7 +173,7 @@ class OpampServerServerTest {
         assertThat(agent().connection().cause()).contains(DisconnectCause.AGENT);
         socket.close();
         Await.until("no connection", LIMIT, () -> replica.server.connections() == 0);
-        assertThat(store.events(id, 10))
+        assertThat(AgentEvents.latest(store, id, 10))
                 .extracting(AgentEvent::type)
                 .containsExactly("disconnected", "config_applied", "config_offered", "registered");
     }

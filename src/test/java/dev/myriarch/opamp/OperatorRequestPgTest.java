@@ -10,6 +10,7 @@ import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.CommandType;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.Recording;
@@ -77,7 +78,7 @@ class OperatorRequestPgTest {
     }
 
     private AgentEvent lastEvent() {
-        return desk.store.events(SUPERVISOR, 1).getFirst();
+        return AgentEvents.latest(desk.store, SUPERVISOR, 1).getFirst();
     }
 
     private static void isCommandAlone(ServerToAgent message) {

@@ -14,6 +14,7 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.opamp.proto.ServerErrorResponseType;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
@@ -199,7 +200,7 @@ class OwedPushServerTest {
         assertThat(socket.next().getFlags()).isEqualTo(Answers.FULL_STATE);
         socket.ask(described(1).toBuilder().setSequenceNum(5).setHealth(ill).build());
         assertThat(store.find(id(1)).orElseThrow().reported().healthy()).contains(false);
-        assertThat(store.events(id(1), 10))
+        assertThat(AgentEvents.latest(store, id(1), 10))
                 .extracting(AgentEvent::type)
                 .containsExactly("health_changed", "registered");
     }

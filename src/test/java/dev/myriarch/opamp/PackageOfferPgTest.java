@@ -30,6 +30,7 @@ import dev.myriarch.opamp.proto.PackageStatuses;
 import dev.myriarch.opamp.proto.PackageType;
 import dev.myriarch.opamp.proto.PackagesAvailable;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.TestDatabase;
@@ -148,7 +149,7 @@ class PackageOfferPgTest {
     }
 
     private List<AgentEvent> told() {
-        return desk.store.events(ID, 100).reversed().stream()
+        return AgentEvents.latest(desk.store, ID, 100).reversed().stream()
                 .filter(event -> event.type().equals("package_offered"))
                 .toList();
     }

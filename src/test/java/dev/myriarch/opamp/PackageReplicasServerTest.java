@@ -15,6 +15,7 @@ import dev.myriarch.opamp.proto.PackageStatus;
 import dev.myriarch.opamp.proto.PackageStatusEnum;
 import dev.myriarch.opamp.proto.PackageStatuses;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
@@ -120,7 +121,7 @@ class PackageReplicasServerTest {
     }
 
     private List<String> offered() {
-        return store.events(UPDATER, 100).reversed().stream()
+        return AgentEvents.latest(store, UPDATER, 100).reversed().stream()
                 .filter(event -> event.type().equals("package_offered"))
                 .map(AgentEvent::text)
                 .toList();

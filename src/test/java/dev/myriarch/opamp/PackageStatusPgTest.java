@@ -13,6 +13,7 @@ import dev.myriarch.opamp.proto.PackageDownloadDetails;
 import dev.myriarch.opamp.proto.PackageStatus;
 import dev.myriarch.opamp.proto.PackageStatusEnum;
 import dev.myriarch.opamp.proto.PackageStatuses;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.TestDatabase;
 import java.util.List;
@@ -92,7 +93,7 @@ class PackageStatusPgTest {
     }
 
     private List<String> texts() {
-        return desk.store.events(ID, 100).reversed().stream()
+        return AgentEvents.latest(desk.store, ID, 100).reversed().stream()
                 .filter(event -> event.type().equals("package_status_changed"))
                 .map(AgentEvent::text)
                 .toList();

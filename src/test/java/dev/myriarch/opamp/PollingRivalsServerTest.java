@@ -14,6 +14,7 @@ import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.KeyValue;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.LastingTokens;
@@ -151,7 +152,7 @@ class PollingRivalsServerTest {
     }
 
     private List<String> events(AgentId id) {
-        return store.events(id, 100).stream().map(AgentEvent::type).toList();
+        return AgentEvents.latest(store, id, 100).stream().map(AgentEvent::type).toList();
     }
 
     @ParameterizedTest

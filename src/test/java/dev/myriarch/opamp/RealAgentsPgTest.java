@@ -17,6 +17,7 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.opamp.proto.RemoteConfigStatuses;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.TestDatabase;
 import java.util.List;
@@ -178,7 +179,7 @@ class RealAgentsPgTest {
         assertThat(agent.connection().cause()).contains(DisconnectCause.AGENT);
         assertThat(agent.reported().healthy()).contains(false);
         assertThat(healthEvents(desk, id)).isEqualTo(healthEvents);
-        assertThat(desk.store.events(id, 1).getFirst().text())
+        assertThat(AgentEvents.latest(desk.store, id, 1).getFirst().text())
                 .isEqualTo("planned stop of the agent");
     }
 

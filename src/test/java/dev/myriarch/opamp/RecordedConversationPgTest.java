@@ -17,6 +17,7 @@ import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.domain.RemoteConfigStatus;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
@@ -207,7 +208,7 @@ class RecordedConversationPgTest {
         // Its last word; that a stop is no failure is for the reader to say.
         assertThat(agent.reported().healthy()).contains(false);
         assertThat(agent.reported().health().toString()).contains("Supervisor is shutdown");
-        AgentEvent last = desk.store.events(id, 1).getFirst();
+        AgentEvent last = AgentEvents.latest(desk.store, id, 1).getFirst();
         assertThat(last.text()).isEqualTo("planned stop of the agent");
         assertThat(last.severity()).isEqualTo("info");
         // The end of the socket, and of the one that was replaced, changes nothing more.

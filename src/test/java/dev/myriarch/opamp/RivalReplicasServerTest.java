@@ -15,6 +15,7 @@ import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
@@ -132,7 +133,9 @@ class RivalReplicasServerTest {
     }
 
     private List<String> events(AgentId id) {
-        return store.events(id, 100).reversed().stream().map(AgentEvent::type).toList();
+        return AgentEvents.latest(store, id, 100).reversed().stream()
+                .map(AgentEvent::type)
+                .toList();
     }
 
     @Test

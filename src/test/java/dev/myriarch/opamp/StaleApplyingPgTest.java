@@ -12,6 +12,7 @@ import dev.myriarch.domain.RemoteConfigStatus;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.RemoteConfigStatuses;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.TestDatabase;
@@ -94,7 +95,7 @@ class StaleApplyingPgTest {
     }
 
     private AgentEvent lastEvent() {
-        return desk.store.events(ID, 1).getFirst();
+        return AgentEvents.latest(desk.store, ID, 1).getFirst();
     }
 
     @Test

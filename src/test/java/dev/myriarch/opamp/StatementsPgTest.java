@@ -7,6 +7,7 @@ import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.opamp.proto.ServerErrorResponseType;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
@@ -80,7 +81,7 @@ final class StatementsPgTest {
                         // Whether an updater names it.
                         "SELECT agents",
                         "INSERT agent_events");
-        assertThat(crowd.reads.events(member.id, MANY).reversed())
+        assertThat(AgentEvents.latest(crowd.reads, member.id, MANY).reversed())
                 .extracting(AgentEvent::type)
                 .containsExactly("registered", "fleet_changed", "config_offered");
     }
@@ -223,7 +224,7 @@ final class StatementsPgTest {
         // Alone they are twelve each; here it is a few hundred for all of them, as luck has it.
         assertThat(taken()).hasSizeLessThan(9 * MANY);
         for (AgentId id : members.stream().map(member -> member.id).toList()) {
-            assertThat(crowd.reads.events(id, MANY).reversed())
+            assertThat(AgentEvents.latest(crowd.reads, id, MANY).reversed())
                     .extracting(AgentEvent::type)
                     .containsExactly("registered", "fleet_changed", "config_offered");
         }

@@ -13,6 +13,7 @@ import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.KeyValue;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
@@ -179,7 +180,7 @@ class UpdaterLinkingPgTest {
         assertThat(told(UPDATER)).containsExactly("updater_link_refused");
         assertThat(told(COLLECTOR)).isEmpty();
         AgentEvent event =
-                desk.store.events(UPDATER, 100).stream()
+                AgentEvents.latest(desk.store, UPDATER, 100).stream()
                         .filter(each -> each.type().equals("updater_link_refused"))
                         .findFirst()
                         .orElseThrow();

@@ -122,10 +122,13 @@ class SimulationScenarioTest {
             DevServer server, String scheme, String token, CompletableFuture<String> hopeless)
             throws Exception {
         return Simulation.start(
-                SimOptions.of(
-                                target(server, scheme, token),
-                                Population.of(Profiles.find("quickstart"), 24))
-                        .withHopeless(hopeless::complete));
+                new SimOptions(
+                        target(server, scheme, token),
+                        Population.of(Profiles.find("quickstart"), 24),
+                        true,
+                        false,
+                        Optional.empty(),
+                        hopeless::complete));
     }
 
     private static Target target(DevServer server, String scheme, String token) throws Exception {

@@ -1,6 +1,7 @@
 package dev.myriarch.testing;
 
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiFilter;
@@ -34,7 +35,8 @@ public final class ApiServer implements AutoCloseable {
     private static final ApiFilter SOMEBODY =
             (request, next) -> {
                 request.attribute(
-                        Principal.class, new Principal("user:0", "Somebody", Role.VIEWER));
+                        Principal.class,
+                        new Principal("user:0", "Somebody", Rights.everywhere(Role.VIEWER)));
                 return next.handle(request);
             };
 

@@ -281,11 +281,20 @@ class MessageReaderTest {
     /** Reads with a clock that ticks each second it is looked at, and a limit of ten. */
     private static int messagesUntilTooSlow(Frames frames) throws IOException {
         AtomicLong seconds = new AtomicLong(Long.MAX_VALUE / 1_000_000_000 - 5);
+        WebSocketOptions usual = WebSocketOptions.defaults();
         MessageReader reader =
                 new MessageReader(
                         PiecewiseInput.of(frames.toBytes(), 1),
                         Side.SERVER,
-                        WebSocketOptions.defaults().withMessageTimeout(Duration.ofSeconds(10)),
+                        new WebSocketOptions(
+                                usual.maxMessageBytes(),
+                                usual.pingInterval(),
+                                usual.pongTimeout(),
+                                usual.sendTimeout(),
+                                usual.closeTimeout(),
+                                Duration.ofSeconds(10),
+                                usual.compression(),
+                                usual.memory()),
                         () -> seconds.incrementAndGet() * 1_000_000_000);
         int messages = 0;
         try {

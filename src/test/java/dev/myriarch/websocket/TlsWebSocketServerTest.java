@@ -6,6 +6,7 @@ import dev.myriarch.http.HttpLimits;
 import dev.myriarch.http.TestServer;
 import dev.myriarch.http.TlsFiles;
 import dev.myriarch.testing.TestCertificate;
+import dev.myriarch.testing.WebSocketDefaults;
 import java.net.http.HttpClient;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class TlsWebSocketServerTest {
                     client.connect(
                             server.webSocketUri("/"),
                             Map.of(),
-                            WebSocketClientOptions.defaults(),
+                            WebSocketDefaults.CLIENT,
                             new Silent());
             assertThat(result).isInstanceOf(WebSocketClient.Result.Opened.class);
             WebSocket socket = ((WebSocketClient.Result.Opened) result).socket();
@@ -104,7 +105,7 @@ class TlsWebSocketServerTest {
                     client.connect(
                             server.webSocketUri("/"),
                             Map.of(),
-                            WebSocketClientOptions.defaults(),
+                            WebSocketDefaults.CLIENT,
                             new Silent());
             assertThat(result)
                     .isInstanceOfSatisfying(

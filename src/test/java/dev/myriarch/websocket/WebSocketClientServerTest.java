@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.http.HttpLimits;
 import dev.myriarch.http.TestServer;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.WebSocketDefaults;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -213,7 +214,7 @@ class WebSocketClientServerTest {
             client.connect(
                     server.uri("/a%20b?c=d"),
                     Map.of("Authorization", "Bearer x"),
-                    WebSocketClientOptions.defaults(),
+                    WebSocketDefaults.CLIENT,
                     clientSide);
             assertThat(server.request().lines())
                     .startsWith("GET /a%20b?c=d HTTP/1.1")
@@ -408,7 +409,7 @@ class WebSocketClientServerTest {
                                 small.connect(
                                         server.webSocketUri("/"),
                                         Map.of(),
-                                        WebSocketClientOptions.defaults(),
+                                        WebSocketDefaults.CLIENT,
                                         new Received()))
                         .isInstanceOf(expected);
             }
@@ -433,7 +434,7 @@ class WebSocketClientServerTest {
                         client.connect(
                                 URI.create("ws://127.0.0.1:1/"),
                                 Map.of(name, value),
-                                WebSocketClientOptions.defaults(),
+                                WebSocketDefaults.CLIENT,
                                 clientSide))
                 .isInstanceOf(IllegalArgumentException.class);
     }

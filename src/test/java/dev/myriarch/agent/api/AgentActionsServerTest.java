@@ -8,6 +8,7 @@ import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.base.Value;
 import dev.myriarch.cluster.BusEvent;
@@ -18,6 +19,7 @@ import dev.myriarch.gen.AgentDetailDto;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiFilter;
 import dev.myriarch.json.Json;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.ApiServer;
 import dev.myriarch.testing.DirectBus;
@@ -58,7 +60,8 @@ final class AgentActionsServerTest {
         ApiFilter signedIn =
                 (request, next) -> {
                     request.attribute(
-                            Principal.class, new Principal("user:1", "Alice", Role.OPERATOR));
+                            Principal.class,
+                            new Principal("user:1", "Alice", Rights.everywhere(Role.OPERATOR)));
                     return next.handle(request);
                 };
         server =
@@ -146,7 +149,7 @@ final class AgentActionsServerTest {
         assertThat(bus.published())
                 .containsExactly(new BusEvent.AgentCommanded(List.of(SampleAgents.ID)));
         expectAudit("agent.restart", "success");
-        AgentEvent event = stored.agents.events(SampleAgents.ID, 1).getFirst();
+        AgentEvent event = AgentEvents.latest(stored.agents, SampleAgents.ID, 1).getFirst();
         assertThat(event.type()).isEqualTo("restart_requested");
         assertThat(event.details().entries()).containsEntry("by", Value.of("Alice"));
         assertThat(event.details().entries()).containsEntry("reason", Value.of("it hangs"));
@@ -160,7 +163,7 @@ final class AgentActionsServerTest {
         watched.setFailing(sql -> sql.contains("INTO audit_events"));
         assertThat(act("restart").statusCode()).isEqualTo(500);
         assertThat(agent().upkeep().restartRequested()).isEmpty();
-        assertThat(stored.agents.events(SampleAgents.ID, 1)).isEmpty();
+        assertThat(AgentEvents.latest(stored.agents, SampleAgents.ID, 1)).isEmpty();
         assertThat(bus.published()).isEmpty();
         watched.setAway(false);
         assertThat(act("restart").statusCode()).isEqualTo(202);

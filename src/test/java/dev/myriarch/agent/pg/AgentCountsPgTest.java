@@ -6,9 +6,9 @@ import dev.myriarch.agent.AgentFacets;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.db.Database;
 import dev.myriarch.db.Jdbc;
-import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gitops.pg.FleetMembersPg;
 import dev.myriarch.testing.RowsRead;
+import dev.myriarch.testing.Scopes;
 import dev.myriarch.testing.TestDatabase;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,7 +118,7 @@ class AgentCountsPgTest {
                                                 List.of(),
                                                 Map.of("status", List.of("online")),
                                                 Map.of("site.type", List.of("edge")))),
-                        AgentQuery.all().within(FleetScope.only(Set.of("fleet-2", "fleet-9"))))) {
+                        AgentQuery.all().within(Scopes.only(Set.of("fleet-2", "fleet-9"))))) {
             AgentQuery slow = query.with(EVERYBODY, AgentQuery.Filter.NONE);
             assertThat(AgentCountsPg.know(query)).isTrue();
             assertThat(AgentCountsPg.know(slow)).isFalse();

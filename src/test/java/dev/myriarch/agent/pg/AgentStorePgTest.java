@@ -18,6 +18,7 @@ import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.domain.RemoteConfigStatus;
 import dev.myriarch.json.Json;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.TestDatabase;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +134,7 @@ class AgentStorePgTest {
                         "info",
                         "t\u0000\uD800",
                         Value.ofTexts(Map.of("k", "\u0000"))));
-        assertThat(STORE.events(id, 1).getFirst().text()).isEqualTo("t\uFFFD\uFFFD");
+        assertThat(AgentEvents.latest(STORE, id, 1).getFirst().text()).isEqualTo("t\uFFFD\uFFFD");
     }
 
     @Test
@@ -207,13 +208,13 @@ class AgentStorePgTest {
         Agent before = read(id);
         assertThat(STORE.write(id, older, report, NOW.plusSeconds(1))).isFalse();
         assertThat(read(id)).isEqualTo(before);
-        assertThat(STORE.events(id, 10)).isEmpty();
+        assertThat(AgentEvents.latest(STORE, id, 10)).isEmpty();
         assertThat(STORE.disconnect(id, new AgentStore.Holder("r1", older), lost(id, NOW), NOW))
                 .isFalse();
 
         assertThat(STORE.write(id, newer, report, NOW.plusSeconds(1))).isTrue();
         assertThat(read(id).description().capabilities()).isEqualTo(7);
-        assertThat(STORE.events(id, 10)).hasSize(1);
+        assertThat(AgentEvents.latest(STORE, id, 10)).hasSize(1);
         assertThat(STORE.disconnect(id, new AgentStore.Holder("r1", newer), lost(id, NOW), NOW))
                 .isTrue();
         assertThat(read(id).connection().reason()).isEqualTo("its token was revoked");
@@ -232,7 +233,7 @@ class AgentStorePgTest {
                                 lost(id, seen),
                                 end))
                 .isFalse();
-        assertThat(STORE.events(id, 10)).isEmpty();
+        assertThat(AgentEvents.latest(STORE, id, 10)).isEmpty();
         assertThat(read(id).connection().lastSeenAt()).contains(NOW);
 
         assertThat(
@@ -242,7 +243,7 @@ class AgentStorePgTest {
                                 lost(id, seen),
                                 end))
                 .isTrue();
-        assertThat(STORE.events(id, 10))
+        assertThat(AgentEvents.latest(STORE, id, 10))
                 .extracting(AgentEvent::type)
                 .containsExactly("disconnected");
         assertThat(read(id).connection().online()).isFalse();
@@ -275,7 +276,7 @@ class AgentStorePgTest {
         assertThat(read(id).connection().online()).isTrue();
         assertThat(read(id).connection().replica()).contains("r1");
         assertThat(read(id).reported().healthy()).contains(true);
-        assertThat(STORE.events(id, 10)).hasSize(1);
+        assertThat(AgentEvents.latest(STORE, id, 10)).hasSize(1);
         // How it is connected belongs to its first description only.
         assertThat(AgentReports.offline(STORE, id, "r1", DisconnectCause.AGENT, NOW)).isTrue();
         assertThat(STORE.write(id, List.of(describe), NOW)).isTrue();
@@ -295,7 +296,7 @@ class AgentStorePgTest {
                 .isFalse();
         assertThat(STORE.write(id, List.of(), NOW)).isTrue();
         assertThat(STORE.find(id)).isEmpty();
-        assertThat(STORE.events(id, 10)).isEmpty();
+        assertThat(AgentEvents.latest(STORE, id, 10)).isEmpty();
     }
 
     @Test
@@ -547,7 +548,7 @@ class AgentStorePgTest {
         for (String type : List.of("first", "second", "third")) {
             STORE.addEvent(new AgentEvent(id, NOW, type, "info", type, Value.emptyMapping()));
         }
-        assertThat(STORE.events(id, 2))
+        assertThat(AgentEvents.latest(STORE, id, 2))
                 .extracting(AgentEvent::type)
                 .containsExactly("third", "second");
         Optional<Long> second = Optional.of(STORE.events(id, Optional.empty(), 2).getLast().id());
@@ -557,9 +558,9 @@ class AgentStorePgTest {
         assertThat(STORE.events(registered(), second, 10)).isEmpty();
         assertThat(STORE.delete(id)).isTrue();
         assertThat(STORE.delete(id)).isFalse();
-        assertThat(STORE.events(id, 10)).isEmpty();
+        assertThat(AgentEvents.latest(STORE, id, 10)).isEmpty();
         STORE.addEvent(new AgentEvent(id, NOW, "late", "info", "late", Value.emptyMapping()));
-        assertThat(STORE.events(id, 10)).isEmpty();
+        assertThat(AgentEvents.latest(STORE, id, 10)).isEmpty();
     }
 
     @Test

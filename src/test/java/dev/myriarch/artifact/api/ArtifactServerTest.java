@@ -17,6 +17,7 @@ import dev.myriarch.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.artifact.pg.RelayStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.base.Brand;
 import dev.myriarch.base.SemanticVersion;
@@ -93,7 +94,8 @@ final class ArtifactServerTest {
         ApiFilter signedIn =
                 (request, next) -> {
                     request.attribute(
-                            Principal.class, new Principal("user:1", "Alice", Role.OPERATOR));
+                            Principal.class,
+                            new Principal("user:1", "Alice", Rights.everywhere(Role.OPERATOR)));
                     return next.handle(request);
                 };
         server = ApiServer.start(handlers(), List.of(signedIn, new QueryCheck()));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
-import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.BlueprintDetailDto;
 import dev.myriarch.gen.BlueprintDto;
 import dev.myriarch.gen.BlueprintFragmentDto;
@@ -21,6 +20,7 @@ import dev.myriarch.http.ApiFilter;
 import dev.myriarch.json.Json;
 import dev.myriarch.testing.ApiServer;
 import dev.myriarch.testing.LayeredBlueprints;
+import dev.myriarch.testing.Scopes;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -61,7 +61,7 @@ final class BlueprintServerTest {
                             1,
                             "Blueprint/base",
                             ""));
-    private Principal caller = new Principal("user:1", "Alice", Role.VIEWER);
+    private Principal caller = new Principal("user:1", "Alice", Rights.everywhere(Role.VIEWER));
     private ApiServer server;
 
     @BeforeEach
@@ -145,7 +145,7 @@ final class BlueprintServerTest {
         assertThat(blueprint("base").issues().getFirst().message()).contains("in fleet stores");
         caller =
                 new Principal(
-                        "user:2", "Bob", new Rights(Role.VIEWER, FleetScope.only(Set.of("rest"))));
+                        "user:2", "Bob", new Rights(Role.VIEWER, Scopes.only(Set.of("rest"))));
         assertThat(blueprint("base").issues())
                 .extracting(GitOpsIssueDto::message)
                 .containsExactly("it is odd");
@@ -155,7 +155,7 @@ final class BlueprintServerTest {
     void whoIsLimitedToFleetsSeesWhatTheirConfigurationsAreMadeOf() throws Exception {
         caller =
                 new Principal(
-                        "user:2", "Bob", new Rights(Role.VIEWER, FleetScope.only(Set.of("rest"))));
+                        "user:2", "Bob", new Rights(Role.VIEWER, Scopes.only(Set.of("rest"))));
         assertThat(server.get("/blueprints").body()).contains("base").doesNotContain("edge");
         assertThat(server.get("/blueprints/edge").statusCode()).isEqualTo(404);
         assertThat(blueprint("base").usedBy()).containsExactly("rest");

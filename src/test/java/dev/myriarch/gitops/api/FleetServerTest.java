@@ -21,6 +21,7 @@ import dev.myriarch.json.Json;
 import dev.myriarch.rollout.RolloutKind;
 import dev.myriarch.rollout.api.PolicyHandlers;
 import dev.myriarch.testing.ApiServer;
+import dev.myriarch.testing.Scopes;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRepository;
 import dev.myriarch.version.VersionTarget;
@@ -86,7 +87,7 @@ final class FleetServerTest {
                                         policies.ofFleet(fleet, RolloutKind.VERSION, scope));
                             }));
 
-    private Principal caller = new Principal("user:1", "Alice", Role.VIEWER);
+    private Principal caller = new Principal("user:1", "Alice", Rights.everywhere(Role.VIEWER));
     private ApiServer server;
 
     @BeforeEach
@@ -172,8 +173,7 @@ final class FleetServerTest {
     @Test
     void whoIsLimitedToAFleetSeesItWithBothPolicies() throws Exception {
         caller =
-                new Principal(
-                        "user:2", "Bob", new Rights(Role.VIEWER, FleetScope.only(Set.of("lab"))));
+                new Principal("user:2", "Bob", new Rights(Role.VIEWER, Scopes.only(Set.of("lab"))));
         HttpResponse<String> answer = server.get("/fleets/lab");
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         FleetDetailDto lab = FleetDetailDto.read(Json.read(answer.body()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.base.Secret;
 import dev.myriarch.base.Value;
@@ -177,7 +178,8 @@ final class GitFaultsServerTest {
         ApiFilter signedIn =
                 (request, next) -> {
                     request.attribute(
-                            Principal.class, new Principal("user:1", "Alice", Role.VIEWER));
+                            Principal.class,
+                            new Principal("user:1", "Alice", Rights.everywhere(Role.VIEWER)));
                     return next.handle(request);
                 };
         GitopsHandlers handlers =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.db.Jdbc;
@@ -88,7 +89,8 @@ final class GitopsServerTest {
         ApiFilter signedIn =
                 (request, next) -> {
                     request.attribute(
-                            Principal.class, new Principal("user:1", "Alice", Role.OPERATOR));
+                            Principal.class,
+                            new Principal("user:1", "Alice", Rights.everywhere(Role.OPERATOR)));
                     return next.handle(request);
                 };
         server = ApiServer.start(handlers.handlers(), List.of(signedIn, new QueryCheck()));

@@ -8,13 +8,13 @@ import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.domain.AgentId;
-import dev.myriarch.domain.FleetScope;
 import dev.myriarch.http.ApiFilter;
 import dev.myriarch.live.LiveHub;
 import dev.myriarch.system.api.QueryCheck;
 import dev.myriarch.testing.ApiServer;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
+import dev.myriarch.testing.Scopes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -104,7 +104,7 @@ final class LiveServerTest {
 
     @Test
     void whoIsLimitedHearsOfOwnFleetsAlone() throws Exception {
-        rights = new Rights(Role.VIEWER, FleetScope.only(Set.of("own")));
+        rights = new Rights(Role.VIEWER, Scopes.only(Set.of("own")));
         try (BufferedReader lines = lines(open())) {
             awaitClients(1);
 
@@ -131,7 +131,7 @@ final class LiveServerTest {
         hub.close();
         server.close();
         hub = new LiveHub(bus, InstantSource.system(), new LiveHub.Limits(3, 3));
-        rights = new Rights(Role.VIEWER, FleetScope.only(Set.of("own")));
+        rights = new Rights(Role.VIEWER, Scopes.only(Set.of("own")));
         start();
         LOOKS.set(0);
         try (BufferedReader one = lines(open());

@@ -11,7 +11,6 @@ import dev.myriarch.auth.Role;
 import dev.myriarch.base.Value;
 import dev.myriarch.blueprint.RenderResult;
 import dev.myriarch.domain.ConfigHash;
-import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.GitOpsIssueDto;
 import dev.myriarch.gen.MatchFleetsResponseDto;
 import dev.myriarch.gen.RenderResponseDto;
@@ -22,6 +21,7 @@ import dev.myriarch.preview.RenderingTurns;
 import dev.myriarch.redaction.SecretRedactor;
 import dev.myriarch.testing.ApiServer;
 import dev.myriarch.testing.LayeredBlueprints;
+import dev.myriarch.testing.Scopes;
 import dev.myriarch.testing.SettableClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ final class AgentPreviewServerTest {
 
     private final SettableClock clock = new SettableClock(Instant.EPOCH);
     private Duration pace = Duration.ZERO;
-    private Principal caller = new Principal("user:1", "Alice", Role.VIEWER);
+    private Principal caller = new Principal("user:1", "Alice", Rights.everywhere(Role.VIEWER));
     private ApiServer server;
 
     @BeforeEach
@@ -198,7 +198,7 @@ final class AgentPreviewServerTest {
     private void limit(String... fleets) {
         caller =
                 new Principal(
-                        "user:2", "Bob", new Rights(Role.VIEWER, FleetScope.only(Set.of(fleets))));
+                        "user:2", "Bob", new Rights(Role.VIEWER, Scopes.only(Set.of(fleets))));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.auth.Caller;
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.base.Value;
 import dev.myriarch.evidence.Envelope;
@@ -42,7 +43,7 @@ final class CheckEvidenceServerTest {
     private static final SigningKey KEY = SigningKey.create();
 
     private static ApiFilter viewer() {
-        Principal eve = new Principal("user:1", "eve", Role.VIEWER);
+        Principal eve = new Principal("user:1", "eve", Rights.everywhere(Role.VIEWER));
         return (request, next) -> {
             request.attribute(Caller.class, new Caller(eve, Optional.empty(), () -> true));
             return next.handle(request);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.auth.Caller;
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.base.Value;
 import dev.myriarch.evidence.Envelope;
@@ -101,7 +102,7 @@ final class RolloutServerTest {
     }
 
     private static ApiResponse asViewer(ApiRequest request, ApiHandler next) throws IOException {
-        Principal eve = new Principal("user:1", "eve", Role.VIEWER);
+        Principal eve = new Principal("user:1", "eve", Rights.everywhere(Role.VIEWER));
         request.attribute(Caller.class, new Caller(eve, Optional.empty(), () -> true));
         return next.handle(request);
     }

@@ -33,6 +33,7 @@ import dev.myriarch.rollout.RolloutOrigin;
 import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.WaveStatus;
+import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.WatchedDatabase;
@@ -174,7 +175,7 @@ class TargetStartPgTest {
                 .isEqualTo(expected);
         assertThat(agent().assignment().desired())
                 .isEqualTo(started ? Optional.of(NEXT) : Optional.empty());
-        assertThat(outside.agents.events(AGENT, 9)).hasSize(expected);
+        assertThat(AgentEvents.latest(outside.agents, AGENT, 9)).hasSize(expected);
         assertThat(
                         TEST.database()
                                 .list(

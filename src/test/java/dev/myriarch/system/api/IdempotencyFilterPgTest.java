@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
@@ -34,8 +35,10 @@ class IdempotencyFilterPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final Route RESTART =
             new Route("POST", "/agents/{id}/actions/restart", "restartAgent", "agents:operate");
-    private static final Principal ALICE = new Principal("user:1", "Alice", Role.OPERATOR);
-    private static final Principal BOB = new Principal("user:2", "Bob", Role.OPERATOR);
+    private static final Principal ALICE =
+            new Principal("user:1", "Alice", Rights.everywhere(Role.OPERATOR));
+    private static final Principal BOB =
+            new Principal("user:2", "Bob", Rights.everywhere(Role.OPERATOR));
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-01-01T00:00:00Z"));
     private final KeyValueStorePg store = new KeyValueStorePg(DATABASE.database(), clock);

@@ -3,6 +3,7 @@ package dev.myriarch.system.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.gen.SavedFilterDto;
 import dev.myriarch.gen.SavedFilterListDto;
@@ -21,8 +22,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class SavedFilterServerTest {
-    private static final Principal ALICE = new Principal("user:1", "Alice", Role.OPERATOR);
-    private static final Principal BOB = new Principal("user:2", "Bob", Role.VIEWER);
+    private static final Principal ALICE =
+            new Principal("user:1", "Alice", Rights.everywhere(Role.OPERATOR));
+    private static final Principal BOB =
+            new Principal("user:2", "Bob", Rights.everywhere(Role.VIEWER));
 
     private final TestDatabase database = TestDatabase.create();
     private Principal caller = ALICE;
@@ -92,7 +95,7 @@ final class SavedFilterServerTest {
         assertThat(delete(seen("").getFirst())).isEqualTo(404);
         assertThat(delete(seen("").getLast())).isEqualTo(204);
         assertThat(seen("")).extracting(SavedFilterDto::name).containsExactly("of Alice");
-        caller = new Principal("user:3", "Carol", Role.OPERATOR);
+        caller = new Principal("user:3", "Carol", Rights.everywhere(Role.OPERATOR));
         assertThat(delete(seen("").getFirst())).isEqualTo(204);
         assertThat(seen("")).isEmpty();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.gen.AgentCountsDto;
@@ -161,7 +162,8 @@ final class SystemHandlersTest {
                                 operation.pattern(),
                                 operation.operationId(),
                                 operation.permission()));
-        request.attribute(Principal.class, new Principal("user:1", "Alice", Role.VIEWER));
+        request.attribute(
+                Principal.class, new Principal("user:1", "Alice", Rights.everywhere(Role.VIEWER)));
         ApiResponse response = handler.handle(request);
         assertThat(response).isInstanceOf(ApiResponse.Bytes.class);
         return new String(((ApiResponse.Bytes) response).body(), StandardCharsets.UTF_8);

@@ -3,6 +3,7 @@ package dev.myriarch.version.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.executor.VersionLab;
@@ -59,7 +60,8 @@ class VersionHandlersServerTest {
         ApiFilter signedIn =
                 (request, next) -> {
                     request.attribute(
-                            Principal.class, new Principal("user:1", "Alice", Role.OPERATOR));
+                            Principal.class,
+                            new Principal("user:1", "Alice", Rights.everywhere(Role.OPERATOR)));
                     return next.handle(request);
                 };
         Map<Operation, ApiHandler> all = new HashMap<>(handlers.handlers());
