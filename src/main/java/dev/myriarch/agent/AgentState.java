@@ -35,7 +35,7 @@ public enum AgentState {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether somebody has to do something about it; what waits or is offline passes by itself. */
+    /** Whether a person has to act. Waiting and offline states pass by themselves. */
     public boolean isTrouble() {
         return compareTo(OFFLINE) < 0;
     }

@@ -19,8 +19,8 @@ public interface AgentStore {
     List<Agent> findAll(Collection<AgentId> ids);
 
     /**
-     * The same without most of their health trees and of what else they report at length: for who
-     * reads a whole fleet.
+     * The agents without most of their health trees and other bulky reports, for callers that read
+     * a whole fleet.
      */
     List<Agent> findBriefly(Collection<AgentId> ids);
 
@@ -42,7 +42,7 @@ public interface AgentStore {
      */
     AgentMap map(AgentQuery query, int limit);
 
-    /** How these agents are; those that are gone are left out. */
+    /** The standing of each of these agents; deleted agents are left out. */
     Map<AgentId, AgentStanding> standings(Collection<AgentId> ids);
 
     /**
@@ -77,7 +77,7 @@ public interface AgentStore {
     boolean takeBack(AgentId id, AgentWrite.Online older, Instant since, Instant now);
 
     /**
-     * A connection of an agent is over. Whoever does not hold the agent cannot end it.
+     * A connection of an agent is over. Only the holder of the connection can end it.
      *
      * @return whether {@code holder} held it
      */
@@ -98,7 +98,9 @@ public interface AgentStore {
     /** The component set of {@link Reported.Components#set}: kind (receivers, …) to types. */
     Optional<Map<String, List<String>>> components(ConfigHash set);
 
-    /** Asks for a restart of the collector; whoever sends it takes it. */
+    /**
+     * Asks for a restart of the collector; the replica that sends the command clears the request.
+     */
     boolean requestRestart(AgentId id, Instant now);
 
     /** Takes the restart that was asked for at that time; true for one caller only. */

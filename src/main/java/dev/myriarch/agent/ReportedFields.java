@@ -32,7 +32,7 @@ public record ReportedFields(Map<ReportedField<?>, Object> values) {
         return new ReportedFields(all);
     }
 
-    /** Those that are not the same in the other ones. */
+    /** The fields whose values differ from those in {@code others}. */
     public ReportedFields changedFrom(ReportedFields others) {
         Map<ReportedField<?>, Object> changed = new LinkedHashMap<>(values);
         changed.entrySet().removeAll(others.values.entrySet());

@@ -44,7 +44,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Fetches what updaters install, before they need it, and gives it to them. */
+/** Fetches artifacts ahead of time and serves them to updaters. */
 final class ArtifactCapability implements Capability {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Duration GAUGES = Duration.ofSeconds(30);

@@ -25,7 +25,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the settings say of where artifacts come from, and of what makes them trustworthy. */
+/** The settings for where artifacts are downloaded and how they are verified. */
 final class ArtifactSource {
     /** Where GitHub sends whoever downloads a file of a release. */
     private static final List<String> GITHUB =

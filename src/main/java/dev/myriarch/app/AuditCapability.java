@@ -82,7 +82,7 @@ final class AuditCapability implements Capability {
         complete = begin;
     }
 
-    /** Whoever leads loses the lead with its database server, so once in each term is enough. */
+    /** A failover of the database ends the leader's term, so once in each term is enough. */
     private void lookForTakeover(Instant now) {
         long term = core.leadership().term();
         if (term != lookedIn) {

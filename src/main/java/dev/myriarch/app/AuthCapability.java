@@ -3,7 +3,7 @@ package dev.myriarch.app;
 import dev.myriarch.audit.AuditLog;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.AgentAuthenticator;
-import dev.myriarch.auth.ApiTokenDesk;
+import dev.myriarch.auth.ApiTokenAdministration;
 import dev.myriarch.auth.AuthServices;
 import dev.myriarch.auth.EnrollmentAuthenticator;
 import dev.myriarch.auth.OidcLogin;
@@ -143,11 +143,11 @@ final class AuthCapability implements Capability {
                         .handlers());
     }
 
-    private static ApiTokenDesk apiTokens(ServerSettings settings, Core core) {
-        return new ApiTokenDesk(
+    private static ApiTokenAdministration apiTokens(ServerSettings settings, Core core) {
+        return new ApiTokenAdministration(
                 core.database()
                         .transactions(transaction ->
-                                new ApiTokenDesk.Stores(
+                                new ApiTokenAdministration.Stores(
                                         new ApiTokenStorePg(transaction),
                                         new AuditLogPg(transaction))),
                 settings.auth().longestTokenLife(),

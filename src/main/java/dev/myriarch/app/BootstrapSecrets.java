@@ -74,7 +74,7 @@ final class BootstrapSecrets {
                                 .map(file -> eachTime(file, BootstrapSecrets::oneTimeToken))));
     }
 
-    /** What signs evidence; empty when the replicas make one. */
+    /** The configured key that signs evidence; empty when the replicas generate the key. */
     static Optional<SigningKey> signingKey(TrustConfig trust) {
         return trust.signingKeyFile()
                 .map(file -> {

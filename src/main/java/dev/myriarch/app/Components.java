@@ -21,7 +21,7 @@ final class Components implements AutoCloseable {
         return component;
     }
 
-    /** Stops everything; one that fails does not keep the others from being stopped. */
+    /** Stops every component, even if stopping an earlier component fails. */
     @Override
     public void close() {
         while (!started.isEmpty()) {

@@ -131,7 +131,7 @@ final class DevServer implements AutoCloseable {
                                 options.config().gitops(), limits, outbound, clock, components));
     }
 
-    /** What the settings give wins over what was made. */
+    /** Configured credentials win over generated credentials. */
     private static DevCredentials credentials(
             DevCredentials generated, Config config, SettingsResolver resolver) {
         Optional<AuthSettings.DevelopmentUser> user =
@@ -258,7 +258,7 @@ final class DevServer implements AutoCloseable {
                 // The snapshot is active.
             }
             case SyncOutcome.HeldBack _ -> {
-                // What was active stays, and the page says what to do.
+                // The active snapshot stays, and the UI explains how to go on.
             }
             case SyncOutcome.Invalid(_, List<Issue> issues) -> {
                 if (core.repository().snapshot().current().isEmpty()) {

@@ -30,7 +30,10 @@ import picocli.CommandLine.Spec;
  * need no sign-in and no server; running replicas hear of the change.
  */
 final class EnrollmentTokenCommands {
-    /** Who did it, in the audit log: whoever may read the settings of the database. */
+    /**
+     * The actor in the audit log. These commands need only the database settings, so no user is
+     * known.
+     */
     private static final String ACTOR = "system";
 
     private EnrollmentTokenCommands() {}

@@ -112,7 +112,7 @@ final class HealthcheckCommand implements Callable<Integer> {
                 return uri;
             }
         } catch (URISyntaxException e) {
-            // The message below says what is wanted, and does not repeat what may hold a secret.
+            // The message below does not repeat the URL, which may hold a secret.
         }
         throw new UsageException(
                 "--url must be http or https with a host and an optional port, and no path, query,"

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * How many agents are in which state. Only the leader counts, so that the sum over replicas is not
- * a multiple of the truth; who leads no more shows nothing. Thread-safe.
+ * a multiple of the truth; a former leader shows nothing. Thread-safe.
  */
 final class InventoryGauges {
     private static final List<String> STATUSES = List.of("online", "offline");

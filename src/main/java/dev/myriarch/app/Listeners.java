@@ -24,7 +24,7 @@ final class Listeners {
         }
     }
 
-    /** Who may have issued the client certificates that proxies forward. */
+    /** The authorities that are trusted for client certificates that proxies forward. */
     static ClientAuthorities authorities(Path file, InstantSource clock) {
         try {
             return ClientAuthorities.load(file, clock);

@@ -30,7 +30,7 @@ public final class Myriarchd {
         raiseParallelism();
         installLogManager();
         LogSetup.configure(Level.INFO, new TextLogFormatter());
-        LastWords.install();
+        FatalErrorHandler.install();
         System.exit(commandLine().execute(args));
     }
 

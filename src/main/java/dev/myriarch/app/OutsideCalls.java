@@ -6,7 +6,9 @@ import dev.myriarch.rollout.Effect;
 import dev.myriarch.rollout.Outside;
 import dev.myriarch.rollout.RolloutId;
 
-/** Whom rollouts call: executors, and those who know how the telemetry is. Thread-safe. */
+/**
+ * The calls of rollouts to other systems: to executors, and for the checks of waves. Thread-safe.
+ */
 record OutsideCalls(ExecutorCalls executors, CheckCalls checks) implements Outside {
     @Override
     public void tell(Effect.Notify notice) {

@@ -20,7 +20,7 @@ final class Readiness implements BooleanSupplier {
     private static final Logger LOG = System.getLogger(Readiness.class.getName());
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** How long the last answer stands in for one that somebody waits for. */
+    /** How long the last result is still given out while a newer query has not returned. */
     private static final long PATIENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Jdbc database;

@@ -106,7 +106,7 @@ final class RolloutCapability implements Capability {
                                 launchers(settings.executors(), secrets, core, launching),
                                 core.stores().inventory().agents(),
                                 rollouts,
-                                new Wishes(),
+                                new Requester(),
                                 this::tell,
                                 core.clock()));
         CheckCalls checks =
@@ -203,7 +203,7 @@ final class RolloutCapability implements Capability {
     }
 
     /** The runner, which is made after those who ask it. */
-    private final class Wishes implements ExecutorCalls.Wishes {
+    private final class Requester implements ExecutorCalls.Requester {
         @Override
         public List<Effect.Update> due(RolloutId rollout, int wave, List<Effect.Update> updates) {
             return runner.due(rollout, wave, updates);

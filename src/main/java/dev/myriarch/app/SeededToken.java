@@ -47,7 +47,7 @@ record SeededToken(Secret text, EnrollmentTokenWish wish) {
         return new ConfigException(List.of(new Problem(file.setting(), Optional.empty(), message)));
     }
 
-    /** One that is there stays as it is, also when it was revoked. */
+    /** Creates the token if it is missing. An existing token is left alone, even if revoked. */
     void ensure(TokenIssuer issuer) {
         boolean _ = issuer.ensureEnrollmentToken(text.reveal(), wish);
     }

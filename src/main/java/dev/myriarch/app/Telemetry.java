@@ -5,7 +5,7 @@ import dev.myriarch.telemetry.ExportCounts;
 import dev.myriarch.telemetry.Exporter;
 import dev.myriarch.telemetry.Resource;
 
-/** Sends what this replica measures, does and logs to whom the settings name. */
+/** Exports this replica's metrics, spans and logs to the configured receiver. */
 final class Telemetry {
     private Telemetry() {}
 

@@ -17,8 +17,8 @@ import java.time.Instant;
 import java.util.function.Supplier;
 
 /**
- * Finds what lasts and what nobody reports, and has people told of it once. It goes by what is
- * stored, so the next leader finds the same. Thread-safe.
+ * Finds lasting problems that cause no event, and sends one notification for each. It reads only
+ * stored state, so the next leader finds the same problems. Thread-safe.
  */
 final class Troubles {
     private static final int PERCENT = 100;

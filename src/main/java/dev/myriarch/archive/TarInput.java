@@ -27,7 +27,7 @@ public final class TarInput {
     private long bytes;
     private int entries;
 
-    /** Bytes of the current entry that are still to be read, and those that fill its last block. */
+    /** The unread bytes of the current entry; {@code padding} fills its last block. */
     private long left;
 
     private long padding;

@@ -9,7 +9,7 @@ import java.util.Objects;
  *
  * @param fileName last part of its source and of its download address
  * @param sourceUrl where the server gets it
- * @param updatedAt guards changes of the state: one that expects another time hits nothing
+ * @param updatedAt guards changes of the state: a write that expects another time changes no row
  * @param usedAt when it was asked for last
  */
 public record Artifact(

@@ -16,11 +16,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Makes and checks the tokens with which updaters load what they are offered, and new hosts what
- * they are to install. A token is signed and not stored: {@code myrd_} and the base64url text of
- * {@code format, kind, artifact, holder, seconds, HMAC-SHA256}. It says nothing of whether the
- * offer or the holder still stands: who checks one asks {@link PackageOfferStore} or {@link
- * HostGrants} as well. Immutable.
+ * Makes and checks the tokens with which updaters and new hosts download artifacts. A token is
+ * signed and not stored: {@code myrd_} and the base64url text of {@code format, kind, artifact,
+ * holder, seconds, HMAC-SHA256}. A valid token does not prove that the offer or the holder still
+ * exists, so callers also ask {@link PackageOfferStore} or {@link HostGrants}. Immutable.
  */
 public final class DownloadTokens {
     /** Bytes that a key needs at least. */

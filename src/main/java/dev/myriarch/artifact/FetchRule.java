@@ -9,7 +9,10 @@ import java.time.Instant;
  * @param signatureRequired whether one that was never verified counts
  */
 public record FetchRule(boolean signatureRequired) {
-    /** A replica that fetches says so at least every minute; one that is silent is gone. */
+    /**
+     * A fetching replica reports at least every minute. After this much silence another replica
+     * takes over.
+     */
     static final Duration TAKEN_OVER = Duration.ofMinutes(10);
 
     /** Hosts ask every few seconds, and must not make the server ask its source as often. */

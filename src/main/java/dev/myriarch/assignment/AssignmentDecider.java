@@ -77,7 +77,7 @@ public final class AssignmentDecider {
             return new Outcome(before, labels);
         }
 
-        /** It keeps running, and being offered, what it has. */
+        /** The agent keeps its offered configuration. */
         Decision decision(Result result, String error) {
             AssignmentChange change =
                     new AssignmentChange(
@@ -132,9 +132,9 @@ public final class AssignmentDecider {
         }
 
         /**
-         * A first configuration and that of a new fleet are offered at once, any other one by a
-         * rollout. An agent has moved as long as what it is offered is of another fleet, whatever
-         * went wrong in between.
+         * An agent's first configuration, and its first in a new fleet, are offered at once; later
+         * configurations come by rollout. An agent counts as moved while its offered configuration
+         * belongs to another fleet, even if errors came in between.
          */
         AssignmentChange gets(ConfigHash assigned) {
             Assignment before = agent.assignment();

@@ -300,7 +300,7 @@ public final class AssignmentService implements AgentAssigner {
         return events;
     }
 
-    /** What one call changed. Confined to a thread. */
+    /** The agents that one call changed. Confined to a thread. */
     private final class Pass {
         private final List<AgentId> assigned = new ArrayList<>();
         private final List<AgentId> desired = new ArrayList<>();

@@ -29,7 +29,9 @@ public final class HostMatcher {
         return FleetMatcher.match(snapshot.fleets(), view);
     }
 
-    /** Of a host without a fleet the one that it nearly belongs to, and what is missing. */
+    /**
+     * For a host without a fleet: the fleet that almost matches, and the reason why it does not.
+     */
     public Optional<String> nearest() {
         return FleetMatcher.nearest(snapshot.fleets(), view).map(FleetMatcher.Nearest::message);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Rendered configurations with their provenance. */
 public interface RenderedConfigStore extends RenderedConfigs {
-    /** Stores a configuration; one that is there is only marked as used. */
+    /** Stores a configuration, or marks it as used if it is already stored. */
     void put(RenderedConfig config, Instant now);
 
     /**

@@ -70,8 +70,8 @@ public final class AuditedRequest {
     }
 
     /**
-     * Whether an event says that something was refused. One that says it was done does not count:
-     * its transaction may have been taken back.
+     * Whether a refusal was recorded. A success event does not count, because its transaction may
+     * have been rolled back.
      */
     public boolean hasRefusal() {
         return hasRefusal;

@@ -19,7 +19,7 @@ public interface ApiTokenStore extends TokenUsage.Store {
      */
     Optional<ApiToken> findBounded(String tokenHash);
 
-    /** Those that are not revoked first, then the newest; at most 1000. */
+    /** At most 1000 tokens, newest first, with revoked tokens at the end. */
     List<ApiTokenUse> list();
 
     /** Ends the token; false when it is gone or was revoked before. */

@@ -124,7 +124,7 @@ public final class AuthServices implements AutoCloseable {
                         : development.knows(identity.subject()));
     }
 
-    /** How long the client has to wait before it may try, for whoever has not read its body yet. */
+    /** How long the client has to wait before it may try. Can be asked before the body is read. */
     public Duration loginDelay(String client) {
         Duration delay = logins.count(client);
         if (delay.isZero()) {

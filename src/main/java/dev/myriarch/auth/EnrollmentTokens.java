@@ -48,7 +48,7 @@ public final class EnrollmentTokens {
     /** A token that was just made; its text is nowhere else. */
     public record Created(EnrollmentToken token, Secret text) {}
 
-    /** Those that are not revoked first, then the newest; at most 1000. */
+    /** At most 1000 tokens, newest first, with revoked tokens at the end. */
     public List<EnrollmentTokenUse> list() {
         return transactions.run(stores -> stores.tokens().list());
     }

@@ -3,7 +3,7 @@ package dev.myriarch.auth;
 import java.util.Objects;
 
 /**
- * Who somebody is, for whom.
+ * A user as an identity provider names them.
  *
  * @param provider who vouches for the subject: {@code dev}, {@code bootstrap} or {@code oidc}
  * @param issuer of the identity provider; empty for the other two

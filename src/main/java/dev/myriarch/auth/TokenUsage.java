@@ -38,7 +38,7 @@ public final class TokenUsage {
         add(Map.of(token, new Use(1, now)));
     }
 
-    /** Stores what was counted; what cannot be stored is kept for the next time. */
+    /** Stores the counts. If that fails they are kept for the next flush. */
     void flush() {
         Map<UUID, Use> counted = take();
         if (counted.isEmpty()) {

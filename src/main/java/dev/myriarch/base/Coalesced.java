@@ -8,9 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Something expensive that many ask for at once. At most one computation runs; whoever asks while
- * it runs shares the next one with all others who wait, so that a result is never older than the
- * question. Thread-safe.
+ * Shares an expensive computation between concurrent callers. At most one runs at a time; callers
+ * that arrive meanwhile share the next run, so a result is never older than the call. Thread-safe.
  */
 public final class Coalesced<T> implements Supplier<T> {
     private final Supplier<T> source;

@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Something expensive that many ask for at once, each about a part of it: those who ask about the
- * same share a computation as {@link Coalesced} says, and wait for nobody else. Thread-safe.
+ * A {@link Coalesced} for each key: concurrent callers with the same key share a computation, and
+ * never wait for another key. Thread-safe.
  */
 public final class CoalescedByKey<K, T> implements Function<K, T> {
     /** More than are asked for at the same time. */
@@ -25,7 +25,7 @@ public final class CoalescedByKey<K, T> implements Function<K, T> {
     @Override
     public T apply(K key) {
         if (byKey.size() >= MOST) {
-            // Whoever waits still has theirs; the next ones share among themselves.
+            // Waiting callers keep their computation; later callers share a new one.
             byKey.clear();
         }
         return byKey.computeIfAbsent(key, each -> new Coalesced<>(() -> source.apply(each))).get();

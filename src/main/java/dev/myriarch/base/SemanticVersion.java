@@ -30,9 +30,7 @@ public record SemanticVersion(
         return new VersionParser(text, false).parse();
     }
 
-    /**
-     * Whether a version, as somebody reports it, has lower numbers; what follows them is no age.
-     */
+    /** Whether the reported version has lower numbers than this version. Suffixes are ignored. */
     public boolean outdates(String reported) {
         return parse(reported).filter(own -> own.numbers().compareTo(numbers()) < 0).isPresent();
     }

@@ -160,7 +160,7 @@ public final class Span {
         return INNERMOST.isBound() ? Optional.of(INNERMOST.get().context) : Optional.empty();
     }
 
-    /** What the work is about; what is too much is left out. */
+    /** Sets an attribute of the span, cutting off an overlong text. */
     public void put(String attribute, String text) {
         put(
                 attribute,

@@ -49,7 +49,7 @@ public final class Tracer {
                 : work -> plain.newThread(() -> ScopedValue.where(RUNNING, this).run(work));
     }
 
-    /** Whoever records the running thread. */
+    /** The tracer of the current thread. */
     static Optional<Tracer> running() {
         return RUNNING.isBound() ? Optional.of(RUNNING.get()) : Optional.empty();
     }

@@ -62,7 +62,10 @@ final class ComponentFields {
         EXACT,
         /** The nearest lower and the nearest higher release are: what both refuse is wrong. */
         BETWEEN,
-        /** Only releases on one side are, and this one may take something else. */
+        /**
+         * Only older or only newer releases are described, so this release may accept other
+         * settings.
+         */
         NEAR
     }
 

@@ -122,7 +122,10 @@ public final class ConfigReader {
         return new ScalarLeaf(origin, scalar.value());
     }
 
-    /** Who knows other templates writes braces, and the collector would get them as they are. */
+    /**
+     * Users of other template languages write double braces, which would reach the collector
+     * unexpanded.
+     */
     private void checkBraces(String text, Origin origin) {
         int end = 0;
         for (int start = text.indexOf("{{"); start >= 0; start = text.indexOf("{{", end)) {

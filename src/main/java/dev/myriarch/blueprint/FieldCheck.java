@@ -15,9 +15,8 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /**
- * Holds the settings of components against what the collector's own code takes. What the
- * descriptions do not settle is not reported: a warning that is wrong costs more than one that is
- * missing.
+ * Checks the settings of components against descriptions made from the collector's code. Doubtful
+ * cases are not reported: a false warning costs more than a missing warning.
  */
 final class FieldCheck {
     /** The rest shows when these are mended. */
@@ -77,7 +76,7 @@ final class FieldCheck {
                             new ArrayList<>(
                                     new FieldWalk(name, component.settings(), described, usualForms)
                                             .check(settings));
-                    // Who misspelt a setting that is needed hears of one mistake, not of two.
+                    // A misspelt required setting is reported as unknown, and not also as missing.
                     boolean misspelt =
                             found.stream()
                                     .anyMatch(each ->

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The layers of one rendering one by one: who wrote what, and who deleted it. Immutable. */
+/**
+ * The layers of one rendering in order, with the values that each layer set or deleted. Immutable.
+ */
 final class MergeHistory {
     private final List<Layer> layers = new ArrayList<>();
     private final Map<Origin, String> layersByOrigin = new HashMap<>();

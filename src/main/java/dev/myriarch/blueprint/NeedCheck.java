@@ -44,7 +44,7 @@ final class NeedCheck {
         return found;
     }
 
-    /** What is written with an empty value counts, and so does what the collector fills in. */
+    /** A setting counts as set even if its value is empty or filled in by the collector. */
     private static boolean isSet(MapNode settings, List<String> path) {
         ConfigNode node = settings;
         for (String key : path) {

@@ -11,7 +11,7 @@ public record ParameterValue(Value value, Origin origin) {
         Objects.requireNonNull(origin, "origin");
     }
 
-    /** Who gave the value that won; the name in lower case is its text. */
+    /** The source of the winning value. Its text is the name in lower case. */
     public enum Source {
         DEFAULT,
         FLEET,

@@ -19,9 +19,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Goes through a merged tree and what became of it side by side, and notes for each value who wrote
- * it. Nothing of this is kept while rendering, so it costs only those who ask. Confined to one
- * call.
+ * Walks the merged tree and the rendered tree side by side and notes the origin of each value. Runs
+ * only on request, so rendering does not pay for it. Confined to one call.
  */
 final class ProvenanceWalk {
     private final Renderer.Steps steps;

@@ -93,7 +93,7 @@ public final class LocalEventBus implements EventBus, AutoCloseable {
             boolean _ = queue.offer(Optional.empty());
         }
 
-        /** Once it has room again, whoever missed something reads again, as after an outage. */
+        /** After an overflow has drained, tells the subscribers to reload, as after an outage. */
         private void catchUp() {
             if (missed && queue.isEmpty()) {
                 missed = false;

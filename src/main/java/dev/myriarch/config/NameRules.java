@@ -5,8 +5,8 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.List;
 
 /**
- * Names of others that settings hold against something later. One that can match nothing would be
- * passed over without a word, and an empty one might match what nobody meant.
+ * Checks names in the settings that are matched later, such as allowed hosts. A malformed name
+ * would silently never match, and an empty name might match too much.
  */
 final class NameRules {
     private static final String HOST =

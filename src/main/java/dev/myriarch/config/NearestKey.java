@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Finds what somebody may have meant. */
+/** Suggests a known key for a misspelt key. */
 final class NearestKey {
     private static final int MAX_LENGTH = 100;
 

@@ -86,7 +86,7 @@ final class SectionKeys {
         decoding.change(pathOf(key));
     }
 
-    /** Remembers what counts, for whoever wants to see all settings. */
+    /** Records the effective value, for the listing of all settings. */
     void setEffective(String key, Value value) {
         if (overridable) {
             decoding.setEffective(pathOf(key), value);

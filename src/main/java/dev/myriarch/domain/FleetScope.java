@@ -54,10 +54,7 @@ public record FleetScope(Optional<Set<String>> seen, Optional<Set<String>> chang
         return changed.map(fleets -> fleets.contains(fleet)).orElse(true);
     }
 
-    /**
-     * The fleets in which the role of somebody holds, for what only that role may see; others are
-     * seen as everybody sees them.
-     */
+    /** Only the fleets in which the caller's role applies, for data that needs this role. */
     public FleetScope ofRole() {
         return new FleetScope(changed, changed);
     }

@@ -38,7 +38,7 @@ public final class SigningKey {
     }
 
     /**
-     * One that was made elsewhere.
+     * Reads a key that was made elsewhere.
      *
      * @param pem PKCS #8, as {@code openssl genpkey -algorithm ed25519} writes it
      * @throws EvidenceException when it is something else; the message says nothing of it
@@ -102,7 +102,7 @@ public final class SigningKey {
         return secret.getEncoded();
     }
 
-    /** What others check its signatures with. */
+    /** The public key, with which signatures are checked. */
     public CheckingKey checking() {
         return checking;
     }

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads what executors answer. They may answer anything, so what is not there is empty. */
+/**
+ * Reads the answers of executors leniently: a missing field, or a field of another type, reads as
+ * empty.
+ */
 final class Answers {
     private static final Pattern LINK = Pattern.compile("https?://[\\x21-\\x7E]{1,500}");
 

@@ -219,7 +219,7 @@ final class AwxLauncher implements Launcher {
         return id;
     }
 
-    /** Whoever launched a job may be gone without having said which one it is. */
+    /** The leader that launched a job may have died before it stored the job's id. */
     @Override
     public void cancel(Batch batch, Map<AgentId, String> references) throws InterruptedException {
         Set<String> jobs = new LinkedHashSet<>();
@@ -238,7 +238,7 @@ final class AwxLauncher implements Launcher {
         jobs.forEach(this::cancel);
     }
 
-    /** One that is over cannot be cancelled, and need not be. */
+    /** Ignores the answer: a finished job cannot be cancelled, and need not be. */
     private void cancel(String job) {
         caller.once(limit -> call("POST", address("jobs/" + job + "/cancel/"), Map.of(), limit));
     }

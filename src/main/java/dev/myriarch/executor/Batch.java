@@ -75,8 +75,8 @@ record Batch(Order order, List<Update> updates) {
     }
 
     /**
-     * Identity of one update, whoever asks for it: another leader may put the updates together in
-     * another way, and must not have one made twice.
+     * The identity of one update, independent of its batch: another leader may batch differently,
+     * and no update may run twice.
      */
     UUID id(Update update) {
         return named(

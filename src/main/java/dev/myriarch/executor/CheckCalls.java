@@ -25,8 +25,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Asks the checks of waves, each on a thread of its own, so that whoever is slow holds up nobody
- * else. Nothing is remembered: who leads next asks again. Thread-safe.
+ * Runs the checks of waves, each on its own thread, so that a slow server does not delay other
+ * checks. Keeps no state: the next leader asks again. Thread-safe.
  */
 public final class CheckCalls implements AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.executor");
@@ -139,7 +139,7 @@ public final class CheckCalls implements AutoCloseable {
         boolean needsBefore = metrics.passWhen().subject() != CheckCondition.Subject.VALUE;
         return answer(
                 question,
-                // Who did not answer the one question has not said that there is nothing.
+                // A failed query for the baseline is an error, not "no data".
                 before.filter(_ -> needsBefore)
                         .filter(CheckReply.Trouble.class::isInstance)
                         .orElse(reply),

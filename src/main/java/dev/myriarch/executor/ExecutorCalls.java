@@ -31,9 +31,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Asks executors on threads of its own, one for each rollout, so that a slow receiver holds up
- * nobody else. Answers go back to the rollout as they come. Nothing is remembered: who leads next
- * asks again, and the executor knows the updates by their identity. Thread-safe.
+ * Calls executors, with one thread per rollout, so that a slow receiver delays no other rollout.
+ * Answers go back to the rollout as they come. Keeps no state: the next leader asks again, and the
+ * executor recognizes updates by their identity. Thread-safe.
  */
 public final class ExecutorCalls implements Outside, AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.executor");
@@ -49,17 +49,17 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
     private final Launchers launchers;
     private final AgentStore agents;
     private final RolloutStore rollouts;
-    private final Wishes wishes;
+    private final Requester requester;
     private final Consumer<Effect.Notify> notices;
     private final InstantSource clock;
     private final Set<RolloutId> busy = ConcurrentHashMap.newKeySet();
     private final CallThreads threads = new CallThreads();
 
     /** The rollouts that want the updates. */
-    public interface Wishes {
+    public interface Requester {
         /**
-         * Those that may still begin: a call may take minutes, and each is asked for before. From
-         * then on they count as under way, whoever leads.
+         * The updates that may still begin. Asked before each call to the executor, because a call
+         * may take minutes. The returned updates count as under way, even after a change of leader.
          */
         List<Effect.Update> due(RolloutId rollout, int wave, List<Effect.Update> updates);
 
@@ -71,13 +71,13 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
             Launchers launchers,
             AgentStore agents,
             RolloutStore rollouts,
-            Wishes wishes,
+            Requester requester,
             Consumer<Effect.Notify> notices,
             InstantSource clock) {
         this.launchers = launchers;
         this.agents = agents;
         this.rollouts = rollouts;
-        this.wishes = wishes;
+        this.requester = requester;
         this.notices = notices;
         this.clock = clock;
     }
@@ -122,13 +122,13 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
         try {
             launcher = launchers.of(notes);
         } catch (LaunchException e) {
-            wishes.answered(
+            requester.answered(
                     updates.rollout(),
                     answered(calledAt, updates.updates(), failed(updates.updates(), e.text())));
             return;
         }
         for (List<Effect.Update> planned : parts(updates.updates(), launcher.batchSize())) {
-            List<Effect.Update> part = wishes.due(updates.rollout(), updates.wave(), planned);
+            List<Effect.Update> part = requester.due(updates.rollout(), updates.wave(), planned);
             if (part.isEmpty()) {
                 continue;
             }
@@ -137,7 +137,7 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
             Map<AgentId, Answer> said = failed(part, "the executor said nothing of this agent");
             said.keySet().retainAll(batch.updates().stream().map(Batch.Update::agent).toList());
             said.putAll(ask(launcher, batch, part));
-            wishes.answered(updates.rollout(), answered(at, part, said));
+            requester.answered(updates.rollout(), answered(at, part, said));
         }
     }
 

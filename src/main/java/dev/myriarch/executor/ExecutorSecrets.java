@@ -84,7 +84,8 @@ public final class ExecutorSecrets {
     }
 
     /**
-     * Who may get a file, by whichever path Git and the settings name it; null: nothing says it.
+     * The hosts that may get this secret file, even if Git and the settings spell its path
+     * differently; null if the settings do not bind it.
      */
     private @Nullable List<String> hosts(Path file) {
         List<List<String>> bound =

@@ -117,7 +117,7 @@ final class ForgeCalls {
         return new ForgeBusyException(text, clock.instant().plus(pause));
     }
 
-    /** How long to wait after an answer that does not stay; empty for one that does. */
+    /** How long to wait before retrying after a temporary refusal; empty if the answer is final. */
     private Optional<Duration> pause(HttpAnswer answer) {
         int status = answer.status();
         Optional<Duration> told =

@@ -121,7 +121,7 @@ final class GitopsPrLauncher implements Launcher {
         return "myriarch/rollout-%s/".formatted(rollout);
     }
 
-    /** What a collector had before is what it said, so it may be anything. */
+    /** The version to roll back to was reported by the collector, so it is untrusted text. */
     private static String version(String text) {
         String version = plain(text);
         if (!ImageTag.canBe(version)) {

@@ -34,8 +34,8 @@ record MergeRequest(long number, String branch, State state, String url, String 
     }
 
     /**
-     * Whether it was opened for this attempt to change a file. Where somebody took the mark away
-     * nobody knows, and one that was closed must not come back again and again.
+     * Whether the request was opened for this attempt to change a file. Also true if its marker was
+     * removed, so that a closed request is not opened again and again.
      */
     boolean isFor(String file, int attempt) {
         Map<String, Integer> attempts = attempts();

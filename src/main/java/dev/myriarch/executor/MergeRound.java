@@ -45,7 +45,7 @@ final class MergeRound {
     private final Set<String> settled = new HashSet<>();
     private final Set<MergeRequest> ended = new HashSet<>();
 
-    /** Who hears of requests. */
+    /** Is told when a merge request is opened, merged or closed. */
     interface RequestLog {
         void opened(MergeRequest request);
 

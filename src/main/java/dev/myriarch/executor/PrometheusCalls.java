@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Asks those that policies name, under the rules for executors: whom the server may call, and who
- * may get which secret. Thread-safe.
+ * Queries the Prometheus servers that policies name. The rules for executors apply: which hosts may
+ * be called, and which host may get which secret. Thread-safe.
  */
 public final class PrometheusCalls {
     /** A query that takes longer disturbs whoever answers it. */

@@ -75,7 +75,7 @@ final class UpdaterLauncher implements Launcher {
             RelayWarming warming,
             Preparation preparation) {
         return switch (preparation) {
-            // Whoever goes back does not wait.
+            // A rollback does not wait.
             case Preparation.Ready(Artifact artifact) ->
                     Optional.of(update.attributes().getOrDefault("site.id", ""))
                             .filter(_ -> !batch.order().isBack())

@@ -45,7 +45,7 @@ public final class CacheFolder implements AutoCloseable {
     private final Path files;
     private final Path downloads;
 
-    /** Goes with this object; empty for one that stays. */
+    /** The folder to delete on close; empty for a permanent cache. */
     private final Optional<Path> temporary;
 
     /** When the files were written that this process has read and found to be right. */

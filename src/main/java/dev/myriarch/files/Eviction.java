@@ -48,7 +48,7 @@ public final class Eviction {
     /**
      * As many files as have a number of bytes together, first those that were not used for longest.
      *
-     * @param usedAt by hash; who is not there was never used
+     * @param usedAt by hash; a file without an entry was never used
      * @param bytes none go when it is not positive
      */
     public static List<CachedFile> leastUsed(

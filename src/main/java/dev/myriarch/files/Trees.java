@@ -22,8 +22,8 @@ public final class Trees {
     private Trees() {}
 
     /**
-     * Deletes a folder and what is in it; follows no link. Nothing there is fine, and so is what
-     * somebody else deletes meanwhile.
+     * Deletes a folder with its content, without following links. A missing folder or file is not
+     * an error, even if it vanishes meanwhile.
      */
     public static void delete(Path root) throws IOException {
         if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {

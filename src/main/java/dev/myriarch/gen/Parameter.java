@@ -24,7 +24,7 @@ public record Parameter(String name, Type type, Occurs occurs, Optional<String> 
         REPEATED
     }
 
-    /** What one value may be. */
+    /** The type and bounds of a parameter's value. */
     public sealed interface Type {}
 
     /** A text of bounded length, and one of {@code allowed} unless that is empty. */

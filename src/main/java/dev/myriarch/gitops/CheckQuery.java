@@ -21,7 +21,7 @@ public record CheckQuery(String text) {
     private static final String HOSTS = "hosts";
     private static final String OTHERS = "others";
 
-    /** What means something to a regular expression, as RE2 has it. */
+    /** The metacharacters of RE2. */
     private static final Pattern SPECIAL = Pattern.compile("[\\\\.+*?()|\\[\\]{}^$]");
 
     /** Matches no text at all, not even the empty one, which labels have that are not there. */

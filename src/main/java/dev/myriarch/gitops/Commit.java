@@ -25,7 +25,7 @@ public record Commit(String sha, String author, String authorEmails, String mess
         message = message.substring(0, Math.min(LONGEST_MESSAGE, message.length()));
     }
 
-    /** Without what people wrote in it, and who. */
+    /** This commit without its author and message. */
     Commit withoutWords() {
         return new Commit(sha, "", "", "", time);
     }

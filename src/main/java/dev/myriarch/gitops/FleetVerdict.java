@@ -56,7 +56,7 @@ public record FleetVerdict(Fleet fleet, Result result, List<String> reasons) {
         return verdicts;
     }
 
-    /** What somebody may know of them who does not see all fleets. */
+    /** The verdicts as shown to a caller who does not see all fleets. */
     public static List<FleetVerdict> within(List<FleetVerdict> verdicts, FleetScope scope) {
         boolean isWonByOthers =
                 verdicts.stream()

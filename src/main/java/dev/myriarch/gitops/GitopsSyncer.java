@@ -139,7 +139,7 @@ public final class GitopsSyncer {
             handled = Optional.empty();
         }
         Optional<String> known = handled;
-        // Whoever wrote something after the last look counts, also where that one is repeated.
+        // Authors count from the last revision seen, even when that revision is read again.
         Optional<String> since = last;
         return check.decide(
                 () -> source.fetch(known, since),

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What files held when they were read last, for those without any issue: most revisions change a
- * few files of many, and the others need not be read again. Thread-safe: a check that was given up
- * may still run beside the next one, and adds nothing but what is true.
+ * A cache of parsed files that had no issues: most revisions change few files, and the rest need
+ * not be parsed again. Thread-safe: an abandoned check may still run beside the next check, but
+ * adds only correct entries.
  */
 final class ReadFiles {
     private final Map<String, Known> files = new ConcurrentHashMap<>();

@@ -12,16 +12,17 @@ import java.util.Optional;
 /** Checks what objects say of each other, and parameters as far as that needs no agent. */
 final class ReferenceCheck {
     private final Snapshot snapshot;
-    private final Doubts doubts;
+    private final UnknownAfterErrors doubts;
     private final Issues issues;
 
-    private ReferenceCheck(Snapshot snapshot, Doubts doubts, Issues issues) {
+    private ReferenceCheck(Snapshot snapshot, UnknownAfterErrors doubts, Issues issues) {
         this.snapshot = snapshot;
         this.doubts = doubts;
         this.issues = issues;
     }
 
-    static void check(Snapshot snapshot, Doubts doubts, TimeBudget budget, Issues issues) {
+    static void check(
+            Snapshot snapshot, UnknownAfterErrors doubts, TimeBudget budget, Issues issues) {
         ReferenceCheck check = new ReferenceCheck(snapshot, doubts, issues);
         check.checkChains();
         snapshot.blueprints()

@@ -16,7 +16,7 @@ public interface RepositorySource {
      */
     Fetch fetch(Optional<String> known, Optional<String> since);
 
-    /** Looks at the repository for somebody who wants to know what came after one revision. */
+    /** Looks at the repository, counting authors from the known revision. */
     default Fetch fetch(Optional<String> known) {
         return fetch(known, known);
     }

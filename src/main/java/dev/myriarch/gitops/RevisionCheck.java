@@ -2,7 +2,7 @@ package dev.myriarch.gitops;
 
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
-import dev.myriarch.cluster.Patience;
+import dev.myriarch.cluster.TimeLimiter;
 import dev.myriarch.domain.IssueCode;
 import dev.myriarch.gitops.RepositorySource.Fetch;
 import java.time.Duration;
@@ -25,11 +25,11 @@ final class RevisionCheck {
     private final Duration budget;
 
     /** A source is not for two threads, so a read that hangs keeps the next one from beginning. */
-    private final Patience reading = new Patience("gitops-read", 1);
+    private final TimeLimiter reading = new TimeLimiter("gitops-read", 1);
 
     private final ReadFiles known = new ReadFiles();
-    private final Patience checking = new Patience("gitops-check", 3);
-    private final Patience following = new Patience("gitops-follow", 3);
+    private final TimeLimiter checking = new TimeLimiter("gitops-check", 3);
+    private final TimeLimiter following = new TimeLimiter("gitops-follow", 3);
 
     RevisionCheck(InstantSource clock, Duration budget) {
         this.clock = clock;
@@ -42,20 +42,20 @@ final class RevisionCheck {
     SyncDecision decide(Supplier<Fetch> fetch, Optional<String> handled, Consumer<Commit> found)
             throws InterruptedException {
         return switch (reading.await(fetch, budget)) {
-            case Patience.Result.Done(Fetch.Content content)
+            case TimeLimiter.Result.Done(Fetch.Content content)
                     when !handled.equals(Optional.of(content.revision())) -> {
                 found.accept(content.commit());
                 yield check(content);
             }
-            case Patience.Result.Done(Fetch other) ->
+            case TimeLimiter.Result.Done(Fetch other) ->
                     SyncDecision.decide(other, handled, TimeBudget.UNLIMITED, known);
-            case Patience.Result.Crashed(Throwable cause) -> {
+            case TimeLimiter.Result.Crashed(Throwable cause) -> {
                 reading.report(cause);
                 yield new SyncDecision.Report(ended("reading the repository", cause));
             }
-            case Patience.Result.Overdue() ->
+            case TimeLimiter.Result.Overdue() ->
                     new SyncDecision.Report(overdue("reading the repository", budget));
-            case Patience.Result.Refused() ->
+            case TimeLimiter.Result.Refused() ->
                     new SyncDecision.Report(TOO_MANY.formatted("reading the repository"));
         };
     }
@@ -74,14 +74,14 @@ final class RevisionCheck {
                                 () -> clock.instant().isAfter(end),
                                 known),
                 limit)) {
-            case Patience.Result.Done(SyncDecision decision) -> decision;
-            case Patience.Result.Crashed(Throwable cause) -> {
+            case TimeLimiter.Result.Done(SyncDecision decision) -> decision;
+            case TimeLimiter.Result.Crashed(Throwable cause) -> {
                 checking.report(cause);
                 yield reject(content, IssueCode.SYNC_FAILED, ended(name, cause));
             }
-            case Patience.Result.Overdue() ->
+            case TimeLimiter.Result.Overdue() ->
                     reject(content, IssueCode.TIME_BUDGET_EXCEEDED, overdue(name, limit));
-            case Patience.Result.Refused() ->
+            case TimeLimiter.Result.Refused() ->
                     reject(content, IssueCode.TIME_BUDGET_EXCEEDED, TOO_MANY.formatted(name));
         };
     }
@@ -97,7 +97,7 @@ final class RevisionCheck {
      * @throws MyriarchException when it does not end
      */
     void follow(Runnable follower, Duration limit) throws InterruptedException {
-        Patience.Result<Boolean> result =
+        TimeLimiter.Result<Boolean> result =
                 following.await(
                         () -> {
                             follower.run();
@@ -105,12 +105,14 @@ final class RevisionCheck {
                         },
                         limit);
         switch (result) {
-            case Patience.Result.Done(Boolean _) -> {}
-            case Patience.Result.Crashed(RuntimeException cause) -> throw cause;
-            case Patience.Result.Crashed(Error cause) -> throw cause;
-            case Patience.Result.Crashed(Throwable cause) -> throw new IllegalStateException(cause);
-            case Patience.Result.Overdue() -> throw late(overdue("evaluating the agents", limit));
-            case Patience.Result.Refused() ->
+            case TimeLimiter.Result.Done(Boolean _) -> {}
+            case TimeLimiter.Result.Crashed(RuntimeException cause) -> throw cause;
+            case TimeLimiter.Result.Crashed(Error cause) -> throw cause;
+            case TimeLimiter.Result.Crashed(Throwable cause) ->
+                    throw new IllegalStateException(cause);
+            case TimeLimiter.Result.Overdue() ->
+                    throw late(overdue("evaluating the agents", limit));
+            case TimeLimiter.Result.Refused() ->
                     throw late(TOO_MANY.formatted("evaluating the agents"));
         }
     }

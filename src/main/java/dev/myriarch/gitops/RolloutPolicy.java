@@ -57,7 +57,7 @@ public record RolloutPolicy(
             checks = List.copyOf(checks);
         }
 
-        /** One that is over when its agents are. */
+        /** A wave without checks: it ends when its agents are done. */
         public Wave(
                 String name,
                 Optional<Selector> selector,
@@ -96,7 +96,7 @@ public record RolloutPolicy(
     }
 
     /**
-     * Who is asked. It holds the name of the secret, never the secret.
+     * The server to query. It holds the name of the secret, never the secret.
      *
      * @param user empty: the secret is a bearer token
      * @param headers none that carries credentials or that the server sets itself

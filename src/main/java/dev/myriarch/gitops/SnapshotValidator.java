@@ -65,8 +65,8 @@ public final class SnapshotValidator {
         issues.addAll(found);
         issues.addAll(parsed.issues());
         Snapshot snapshot = parsed.snapshot(revision);
-        ReferenceCheck.check(snapshot, Doubts.of(issues.sorted()), budget, issues);
-        Doubts doubts = Doubts.of(issues.sorted());
+        ReferenceCheck.check(snapshot, UnknownAfterErrors.of(issues.sorted()), budget, issues);
+        UnknownAfterErrors doubts = UnknownAfterErrors.of(issues.sorted());
         Snapshot sound = doubts.soundPart(snapshot);
         Issues ofSamples = new Issues();
         SampleCheck.check(sound, components, budget, ofSamples);

@@ -4,7 +4,7 @@ import dev.myriarch.gitops.RepositorySource.Fetch;
 import java.util.List;
 import java.util.Optional;
 
-/** What a sync does with what it found. */
+/** The action that a sync takes after reading the repository. */
 sealed interface SyncDecision {
     /** Make this snapshot the active one. */
     record Apply(Snapshot snapshot, List<RepositoryFile> files, List<Issue> warnings)

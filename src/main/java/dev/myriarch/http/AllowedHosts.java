@@ -25,7 +25,7 @@ public final class AllowedHosts extends Filter {
 
     @Override
     public void doFilter(HttpExchange exchange, Chain chain) throws IOException {
-        // One that is missing comes from no browser; the parser lets one or none through.
+        // A request without Host is not from a browser. The parser allows at most one Host.
         List<String> hosts = exchange.getRequestHeaders().getOrDefault("Host", List.of());
         if (hosts.stream().allMatch(this::isAllowed)) {
             chain.doFilter(exchange);

@@ -56,7 +56,7 @@ public final class ClientCertificates {
                 : new ClientCertificate.Verified(chain.getFirst());
     }
 
-    /** Two lines may be one of the proxy and one that a client made up. */
+    /** Rejects more than one header line: the client may have forged a line beside the proxy's. */
     static ClientCertificate forwarded(List<String> lines, ClientAuthorities authorities) {
         if (lines.size() > 1) {
             return new ClientCertificate.Rejected("the header of the certificate occurs twice");

@@ -23,7 +23,7 @@ final class GracefulStop {
         this.connections = connections;
         drainNanos = TimeUnit.SECONDS.toNanos(1) / drainPerSecond;
         deadline = System.nanoTime() + limit.toNanos();
-        // Whoever was not told by then is told at once: a good-bye in a crowd beats none.
+        // Peers left by then are all told at once: a burst is better than no close.
         lastCall = deadline - Math.min(LAST_CALL.toNanos(), limit.toNanos() / 4);
     }
 

@@ -97,7 +97,7 @@ final class Guests {
                         .filter(guest -> guest.getKey().waiting())
                         .map(guest -> new Candidate(guest.getKey()))
                         .toList();
-        // While strangers are there, who is known stays, also when they are not old enough yet.
+        // Known clients stay while strangers wait, even strangers too young to be displaced.
         int least = candidates.stream().mapToInt(Candidate::worth).min().orElse(0);
         List<HttpConnection> leastMissed =
                 candidates.stream()

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #writer} or the flags first and then ask the loop to look at them.
  */
 final class LoopRegistration {
-    /** Who reads the input of the connection. */
+    /** Which thread reads the input of the connection. */
     private enum Reading {
         /** The loop, which the selector tells what is there. */
         LOOP,

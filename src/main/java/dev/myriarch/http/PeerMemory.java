@@ -187,7 +187,7 @@ public final class PeerMemory {
         }
     }
 
-    /** What one peer holds. Confined to one thread at a time. */
+    /** The memory charged to one peer. Confined to one thread at a time. */
     public final class Hold implements AutoCloseable {
         private Kind kind;
         private long charged;

@@ -120,7 +120,7 @@ final class ResponseOutput extends OutputStream {
         }
     }
 
-    /** Ends the body; one that is shorter than announced stays incomplete. */
+    /** Ends the body. A body that is shorter than announced stays incomplete. */
     @Override
     public void close() throws IOException {
         if (closed || mode == Mode.WAITING) {

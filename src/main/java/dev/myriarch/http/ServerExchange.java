@@ -221,7 +221,9 @@ final class ServerExchange extends HttpExchange {
                 || bodyIsInTheWay();
     }
 
-    /** Who asked for a WebSocket may send frames next, and a proxy let them through unseen. */
+    /**
+     * After a refused upgrade the client may still send frames, which a proxy passes on unchecked.
+     */
     private boolean webSocketRefused() {
         return HeaderTokens.has(head.headers(), "Upgrade", "websocket");
     }

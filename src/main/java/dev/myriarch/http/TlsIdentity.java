@@ -90,7 +90,7 @@ public final class TlsIdentity {
         return authenticated && (suite.startsWith("TLS_ECDHE_") || !suite.contains("_WITH_"));
     }
 
-    /** One thread a second looks; the others go on with what there is. */
+    /** At most one thread per second checks the files; other threads keep the loaded identity. */
     private void reload() {
         Instant now = clock.instant();
         Instant last = lastCheck.get();

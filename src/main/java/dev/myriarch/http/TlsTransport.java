@@ -87,7 +87,7 @@ final class TlsTransport implements Transport {
                 task = engine.getDelegatedTask()) {
             Runnable next = task;
             gate.run(() -> {
-                // Whoever waited too long at the gate is gone; do not compute for nobody.
+                // A connection that timed out at the gate needs no handshake.
                 if (!woken) {
                     next.run();
                 }

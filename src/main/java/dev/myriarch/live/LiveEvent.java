@@ -30,7 +30,7 @@ public record LiveEvent(String name, String data, About about) {
         Objects.requireNonNull(about, "about");
     }
 
-    /** The subject of an event; who sees its fleet hears of it. */
+    /** The subject of an event. A client gets the event if it may see the fleet of the subject. */
     public sealed interface About {
         record Everybody() implements About {}
 

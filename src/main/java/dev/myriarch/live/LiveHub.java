@@ -188,7 +188,7 @@ public final class LiveHub implements AutoCloseable {
         }
     }
 
-    /** Ends every client; those that ask later get none. */
+    /** Disconnects every client and refuses new clients. */
     @Override
     public void close() {
         subscription.close();

@@ -15,8 +15,8 @@ public final class Counter implements Metric {
     }
 
     /**
-     * Shows a series from now on, at zero: whoever watches sees no increase in a series that begins
-     * with one.
+     * Shows a series from now on, at zero: Prometheus sees no increase in a series that begins at
+     * 1.
      */
     public void begin(String... labels) {
         series.get(labels);

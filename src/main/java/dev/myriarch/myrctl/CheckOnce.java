@@ -198,7 +198,7 @@ final class CheckOnce {
                 return file;
             }
         } catch (IOException | InvalidPathException e) {
-            // The same for whoever asks what there is elsewhere.
+            // Same error as for a file outside the folder, so that nobody can probe for files.
         }
         throw CommandException.trouble("%s has no file %s".formatted(SECRET_DIR, path));
     }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** Makes sure that somebody means what changes many hosts. */
+/** Asks for confirmation before a command changes many hosts. */
 final class Consent {
     private static final int LONGEST_ANSWER = 100;
 

@@ -124,7 +124,7 @@ final class DiffSides {
             return valid(Repository.of(name, git.read(commit), components));
         }
 
-        /** What is not valid is no answer to "what differs", so it is trouble. */
+        /** An invalid repository cannot be compared, so it is an error and not a difference. */
         private static Snapshot valid(Repository repository) {
             try {
                 return repository.snapshot("diff");

@@ -73,10 +73,7 @@ final class RepositoryFiles {
         }
     }
 
-    /**
-     * Replaces a file as a whole: who reads it meanwhile sees the old or the new text, and its
-     * permissions stay.
-     */
+    /** Replaces a file atomically and keeps its permissions. */
     static void replace(Path file, String text) {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             throw CommandException.trouble(

@@ -14,7 +14,7 @@ public final class MessageBodies {
 
     private MessageBodies() {}
 
-    /** Who reads a message. */
+    /** The format of a message, which depends on its receiver. */
     public enum Form {
         WEBHOOK,
         TEAMS,

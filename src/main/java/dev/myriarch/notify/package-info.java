@@ -1,4 +1,4 @@
-/** Tells people what happened: events, their texts, and who wants to hear of them. */
+/** Notifications: the events, their texts, and the channels that they are routed to. */
 @NullMarked
 package dev.myriarch.notify;
 

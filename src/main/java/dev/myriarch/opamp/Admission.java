@@ -22,8 +22,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Who may come in. Refusing at the handshake is the only brake that clients respect: one that was
- * let in and closed comes back at once. Thread-safe.
+ * Decides which connections are accepted. Refusing the handshake is the only brake that clients
+ * respect: a client that is accepted and then closed reconnects at once. Thread-safe.
  */
 final class Admission {
     private static final Duration AFTER_SHUTDOWN = Duration.ofSeconds(10);

@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One agent on one connection. Whoever works on it holds its {@link #turn}: the messages of an
- * agent, and pushes to it, take effect one after the other. The turn is held over database calls
- * and the send of a push on purpose, because what follows must see what was written; only this one
- * agent waits. At most one push waits beside the reader.
+ * One agent on one connection. A thread that works on the session holds its {@link #turn}, so that
+ * messages and pushes take effect in order. The lock is held over database calls and the send of a
+ * push on purpose: the next step must see the writes of this step, and only this agent waits. At
+ * most one push waits beside the reader.
  */
 final class AgentSession {
     final ReentrantLock turn = new ReentrantLock();

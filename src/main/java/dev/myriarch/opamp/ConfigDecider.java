@@ -11,7 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decides what a report about the configuration changes: what runs, and what became of offers. */
+/**
+ * Decides how a configuration report changes the effective configuration and the status of the
+ * offer.
+ */
 final class ConfigDecider {
     private ConfigDecider() {}
 

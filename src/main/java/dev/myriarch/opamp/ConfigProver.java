@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks an agent that says it applied the configuration: what it reports has to be what it was
- * offered. Once for each pair of the two. Thread-safe.
+ * Compares the effective configuration with the offered configuration when an agent says that it
+ * applied the offer. Each pair is compared once. Thread-safe.
  */
 final class ConfigProver {
     private static final Logger LOG = System.getLogger("dev.myriarch.opamp");

@@ -26,8 +26,8 @@ final class HealthDecider {
     }
 
     /**
-     * A collector that was stopped on purpose did not fail, and one that is replaced reports again
-     * at once.
+     * Whether the report deserves an event. A deliberate stop is not a failure, and a replaced
+     * collector reports again at once.
      */
     private static boolean isNews(DecisionDraft draft, HealthReport report) {
         HealthPhase phase = HealthPhase.of(report);
@@ -69,7 +69,7 @@ final class HealthDecider {
 
     /** For a configuration, or on command; the agent may not tell the stop before it. */
     private static boolean startsOnPurpose(DecisionDraft draft, HealthPhase phase) {
-        // Clients put what they have to say while they wait into one message.
+        // A client may merge this health report and the APPLYING status into one message.
         boolean applying =
                 draft.agent()
                                 .remoteConfig()

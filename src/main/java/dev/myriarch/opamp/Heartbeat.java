@@ -28,7 +28,7 @@ final class Heartbeat {
         this.bytes = bytes;
     }
 
-    /** Empty for every other message, also for one that is framed or ordered in another way. */
+    /** Empty for any other message, and for a heartbeat with another framing or field order. */
     static Optional<AgentMessage> read(byte[] bytes) {
         if (bytes.length < UID_END
                 || bytes[0] != HEADER

@@ -105,7 +105,7 @@ final class MessageMapper {
         return fields;
     }
 
-    /** On the wire, one that is not healthy and says no more has no field at all. */
+    /** An unhealthy report without details has no fields at all on the wire. */
     private HealthReport health(AgentToServer message) {
         return new HealthReport(
                 message.getHealth().getHealthy(), HealthTree.of(message.getHealth(), redactor));
@@ -188,7 +188,7 @@ final class MessageMapper {
         return types;
     }
 
-    /** Hashes are opaque; one that is longer than any digest is none. */
+    /** Hashes are opaque. Empty if the bytes are missing or longer than any digest. */
     static Optional<ConfigHash> hash(ByteString bytes) {
         return bytes.isEmpty() || bytes.size() > MAX_HASH_BYTES
                 ? Optional.empty()

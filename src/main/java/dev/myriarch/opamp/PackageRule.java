@@ -37,7 +37,7 @@ final class PackageRule {
     /**
      * What was sent last on a connection.
      *
-     * @param offeredAt of the offer: one that is made again is another one
+     * @param offeredAt of the offer: a repeated offer counts as a new offer
      * @param at when it was sent
      */
     record Sent(ConfigHash packages, Instant offeredAt, Instant at) {

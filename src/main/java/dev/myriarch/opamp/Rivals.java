@@ -15,8 +15,8 @@ import java.util.Optional;
  * the other. Nobody displaces the connection on the other replica, so both of them go on speaking.
  * A machine that moved is silent on its older connection, but for what was on its way: that comes
  * at once or in one burst. So an agent has to speak twice, each time well after what was before.
- * The older connection keeps the agent; the newer one gets a UID of its own. Who is older is in the
- * database, so both replicas answer alike, however their clocks differ.
+ * The older connection keeps the agent; the newer one gets a UID of its own. The database says
+ * which connection is older, so both replicas answer alike, however their clocks differ.
  *
  * <p>An agent that polls may go round the replicas, so that it speaks here and there proves
  * nothing. But then messages are missing here, those that the other replica got. Where numbers
@@ -144,7 +144,9 @@ final class Rivals {
         return true;
     }
 
-    /** The older one takes back what the newer one had. */
+    /**
+     * Whether this session is the newer of the two. If it is the older, it takes the agent back.
+     */
     private boolean isNewer(AgentSession session, Agent stored, Instant now) {
         boolean older =
                 stored.connection()

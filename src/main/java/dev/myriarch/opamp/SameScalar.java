@@ -52,8 +52,8 @@ final class SameScalar {
     }
 
     /**
-     * A value that the collector hides equals anything; one that we hide has a hash, unless it is
-     * expanded.
+     * A value that the collector redacted matches anything. A value that we redacted is compared by
+     * its hash, unless the offered value has a reference that the collector expands.
      */
     private static boolean isSameSecret(String own, String hidden, String other) {
         boolean hashed = other.indexOf(':') > 0;

@@ -180,7 +180,10 @@ final class SessionManager {
         };
     }
 
-    /** What the copy said is stored with the agent, which itself says only what changes. */
+    /**
+     * The copy's reports were stored as the original's, and the original only sends changes, so it
+     * is asked for its full state.
+     */
     private void askForEverything(AgentSession original) {
         pushes.later(() -> {
             original.turn.lock();

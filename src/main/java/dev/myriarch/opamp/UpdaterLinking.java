@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Links updaters to their collectors. Either may come first, and whoever comes second is the one
- * that is noticed: each stores what it is before it looks for the other. Thread-safe.
+ * Links updaters to their collectors. Either may connect first: each is stored before it looks for
+ * its partner, so the second always finds the first. Thread-safe.
  */
 final class UpdaterLinking {
     /** Another replica may be faster; it judges by what is stored as well. */

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which addresses the server may call: public ones, and those in networks that the operator named.
- * Whoever chooses an address for us, in Git or by a name, must not reach what only we can reach.
- * Immutable.
+ * Which addresses the server may call: public addresses, and networks that the operator named. A
+ * person who controls an address in Git, or a DNS name, must not reach internal hosts through the
+ * server. Immutable.
  */
 final class AddressPolicy {
     private static final List<Range> REFUSED =

@@ -13,7 +13,10 @@ import java.util.TreeMap;
 final class Redirects {
     private static final Set<Integer> STATUSES = Set.of(301, 302, 303, 307, 308);
 
-    /** All that another host gets to see: who knows what a caller proves itself with. */
+    /**
+     * The only headers that follow a redirect to another host; any other header may carry a
+     * credential.
+     */
     private static final Set<String> HARMLESS =
             Set.of("accept", "range", "if-range", "if-none-match", "if-modified-since");
 

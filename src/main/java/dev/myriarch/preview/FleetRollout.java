@@ -82,7 +82,7 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
         Optional<Change.Create> created = created(changes);
         boolean replaces = created.isPresent() && situation.live().isPresent();
         if (created.isEmpty() && situation.live().isPresent()) {
-            // What is under way comes first; this is what follows.
+            // The live rollout comes first; this plans the rollout after it.
             changes =
                     plan(
                             situation.withoutLive(),

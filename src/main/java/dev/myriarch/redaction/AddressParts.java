@@ -20,7 +20,7 @@ final class AddressParts {
         int copied = 0;
         while (scheme >= 0) {
             int at = partEnd(text, scheme + SCHEME_END.length());
-            // What stands before the first slash is the host, and who asks it.
+            // Skips the user and the host, which end at the first slash.
             while (at < text.length() && "/?#".indexOf(text.charAt(at)) < 0 && !ends(text, at)) {
                 at = partEnd(text, at + 1);
             }

@@ -45,7 +45,7 @@ public final class SecretNames {
 
     private static final List<String> ENDS = List.of("pwd", "community");
 
-    /** What ends with the word key and is the name of something, not what opens it. */
+    /** Words before "key" that make it a lookup key, as in "cache_key", and not a secret. */
     private static final List<String> HARMLESS_KEYS =
             List.of(
                     "attribute",
@@ -198,7 +198,10 @@ public final class SecretNames {
                 || (key.charAt(start) == 'K' && !Character.isUpperCase(key.charAt(start - 1)));
     }
 
-    /** Of keys that {@link #isKey} finds: those that only name something. */
+    /**
+     * Whether a name that {@link #isKey} matches means a lookup key, such as a cache key, and not a
+     * secret.
+     */
     static boolean isHarmlessKey(String key) {
         String name = normal(key);
         return HARMLESS_KEYS.stream().anyMatch(each -> name.endsWith(each + "key"));

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 final class SecretPatterns {
     private static final Pattern MARKER = Pattern.compile("\\[REDACTED(?::[0-9a-f]{8})?\\]");
 
-    /** What is replaced in one round may show the edge of something else. */
+    /** A replacement can expose the boundary of another secret, so the patterns run in rounds. */
     private static final int MAX_ROUNDS = 4;
 
     /**

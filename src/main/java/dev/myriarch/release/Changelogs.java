@@ -107,7 +107,10 @@ final class Changelogs {
                         .isPresent();
     }
 
-    /** One that fails is not asked again: others would fail too, each after its whole time. */
+    /**
+     * Loads nothing more after the first failure: each further file would wait for its timeout and
+     * fail too.
+     */
     private void load(Known changelogs, Repository repository, SemanticVersion version) {
         if (changelogs.failure.isPresent() || changelogs.files >= MOST_FILES) {
             return;

@@ -37,7 +37,7 @@ public final class KnownPlaces implements ChangePlaces {
         this.revision = revision;
     }
 
-    /** One caller at a time: the others find what the first one has looked for. */
+    /** Synchronized, so that waiting callers reuse the results of the first caller. */
     @Override
     public synchronized Map<Use, Place> of(Collection<Use> uses) {
         Optional<String> present = revision.get();

@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Stores what one look at the source found, and says what is new. Confined to one thread. */
+/**
+ * Stores the releases from one poll of the source and reports which are new. Confined to one
+ * thread.
+ */
 final class ReleaseImport {
     /** How long the files of a release take to be published, at most. */
     private static final Duration COMPLETION = Duration.ofDays(2);
@@ -81,7 +84,7 @@ final class ReleaseImport {
             String distribution = versions.getKey();
             boolean isFirst = versions.getValue().isEmpty();
             Instant newest = newestPublication(versions.getValue().values());
-            // Whoever begins wants to hear of the newest one, and not of a hundred.
+            // The first import announces only the newest release, not a hundred.
             boolean awaitsNewest = isFirst;
             for (Published release : newestFirst) {
                 if (release.tag().isOf(distribution)) {
@@ -102,7 +105,7 @@ final class ReleaseImport {
         correct(changelogs);
     }
 
-    /** The end of time when there is none: whoever begins has only history. */
+    /** The end of time when there is none: on the first import every release is history. */
     private static Instant newestPublication(Collection<Release> releases) {
         return releases.stream()
                 .map(release -> release.publication().publishedAt())

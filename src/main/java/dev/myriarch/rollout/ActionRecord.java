@@ -35,7 +35,7 @@ final class ActionRecord {
         return event(before.id(), request, true, details, now);
     }
 
-    /** What was asked and what came back, of each check that the rollout goes on without. */
+    /** The query and result of each check that the operator overrides. */
     private static List<Value> overridden(RolloutView view) {
         int current = view.rollout().state().currentWave();
         RolloutPolicy.Wave wave = view.policy().waves().get(current);

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Whether an agent has got what it was offered. */
 final class ApplyRules {
-    /** What an agent that comes back needs to say what it has. */
+    /** The time that a reconnected agent gets to report its state. */
     private static final Duration REPORT = Duration.ofMinutes(1);
 
     /** An agent that keeps losing its connection gets no more than this many timeouts. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** What the database knows for the checks of a wave. Thread-safe. */
 public interface CheckFacts {
-    /** Who was drawn when the wave began. */
+    /** The hosts that were sampled when the wave began. */
     Hosts hosts(RolloutId rollout, int wave);
 
     /**

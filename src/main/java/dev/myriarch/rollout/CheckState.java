@@ -33,7 +33,7 @@ public record CheckState(
         List<CheckSample> samples) {
     private static final int MOST_SAMPLES = 60;
 
-    /** Whoever does not answer is left alone for longer and longer, up to this. */
+    /** The longest back-off for a server that does not answer. */
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
     public CheckState {

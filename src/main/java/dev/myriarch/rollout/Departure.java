@@ -53,8 +53,8 @@ final class Departure {
     }
 
     /**
-     * What an agent is offered changes only with its rollout, or when it comes into a fleet. Who
-     * left and came back between two looks has the configuration of a new agent.
+     * An agent's offered configuration changes only through its rollout or when it joins a fleet.
+     * An agent that left and rejoined between two rounds has the configuration of a new member.
      */
     private static boolean hasOther(Context context, RolloutTarget target, AgentView agent) {
         Optional<ConfigHash> offered = agent.wanted().desired();

@@ -132,7 +132,10 @@ final class ExecutorSteps {
         return isFree;
     }
 
-    /** What the executor is asked for next; who asks again before it has answered asks the same. */
+    /**
+     * The next update to request from the executor. It stays the same until the executor has
+     * answered.
+     */
     static Update next(RolloutTarget target, boolean isBack) {
         int attempt = target.state().attempt();
         return isBack

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a person may approve a change, where the policy wants another person than the one who
- * made it. Who cannot be told apart from that person is refused.
+ * Whether a person may approve a change when the policy requires an approver other than the author.
+ * An approver who cannot be told apart from the author is refused.
  */
 final class FourEyes {
     /**

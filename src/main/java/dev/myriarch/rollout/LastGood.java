@@ -8,9 +8,9 @@ final class LastGood {
     private LastGood() {}
 
     /**
-     * Mostly what it is offered now. Where that is what a rollout brought and the agent never got
-     * along with, it is what that rollout would have gone back to. Empty when nothing is known that
-     * the agent takes.
+     * The configuration to roll back to, usually the offered one. If that came from a rollout and
+     * never worked on the agent, it is that rollout's own way back. Empty when no working
+     * configuration is known.
      */
     static String config(Candidate candidate) {
         AgentView agent = candidate.agent();

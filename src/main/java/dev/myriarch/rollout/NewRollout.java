@@ -98,8 +98,8 @@ final class NewRollout {
     }
 
     /**
-     * What the last rollout began with an agent and did not complete may have harmed it. When the
-     * agent was unhealthy before that one already, it was not that one's fault either.
+     * An unfinished earlier rollout may have harmed the agent, unless the agent was already
+     * unhealthy before that rollout.
      */
     private static Before before(Candidate candidate) {
         boolean isHarmed =

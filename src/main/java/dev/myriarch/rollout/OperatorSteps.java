@@ -48,7 +48,7 @@ final class OperatorSteps {
         return action == OperatorAction.RESUME || action == OperatorAction.RETRY_FAILED;
     }
 
-    /** Who decided against a rule; it stays with the rollout. */
+    /** Records the person who overrode a rule, to be stored with the rollout. */
     private static Value.Mapping decision(Requested request, Instant now) {
         Map<String, Value> entry = new LinkedHashMap<>();
         entry.put("by", Value.of(request.by()));
@@ -114,7 +114,7 @@ final class OperatorSteps {
         Map<Effect.Update, String> references = new HashMap<>();
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
-            // Whoever asks the executor right now may be gone before it answers.
+            // The leader that is calling the executor may die before the answer.
             if (target.state().status().isRunning() || Slots.hasSlot(target)) {
                 references.putAll(ExecutorSteps.underWay(target));
             }
@@ -134,7 +134,7 @@ final class OperatorSteps {
                 text("the wave " + draft.wave().name() + " was approved", request));
     }
 
-    /** Those that could not go back before get another attempt. */
+    /** Targets whose earlier rollback failed get another attempt. */
     private static void rollback(Draft draft, RolloutView view, Requested request) {
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();

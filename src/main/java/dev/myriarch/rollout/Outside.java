@@ -2,7 +2,7 @@ package dev.myriarch.rollout;
 
 /**
  * Where the {@link Effect}s of decisions go that are not about configurations. All of it returns at
- * once: whoever decides waits for nobody. Thread-safe.
+ * once: a decision never waits for another system. Thread-safe.
  */
 @FunctionalInterface
 public interface Outside {

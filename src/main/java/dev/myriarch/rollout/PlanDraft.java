@@ -82,7 +82,10 @@ final class PlanDraft {
         reason = why;
     }
 
-    /** Agents that need a rollout; those that only missed theirs get it on the way. */
+    /**
+     * The agents that need a rollout. An agent that merely missed its rollout is offered the change
+     * here and is not returned.
+     */
     private List<Candidate> lacking(Optional<RolloutId> ended) {
         List<Candidate> lacking = new ArrayList<>();
         List<AgentId> caughtUp = new ArrayList<>();
@@ -159,8 +162,8 @@ final class PlanDraft {
     }
 
     /**
-     * What a newer commit changes of other agents gets a rollout of its own afterwards: nobody has
-     * tried or approved it with this one. A version is the same whatever commit names it.
+     * A newer commit's changes to other agents get their own rollout afterwards, because they were
+     * not tried or approved in this rollout. A version is the same in any commit.
      */
     private boolean isOfThisCommit(RolloutView live) {
         return view.kind() == RolloutKind.VERSION
@@ -180,7 +183,9 @@ final class PlanDraft {
         }
     }
 
-    /** Who installs a host must know which version the planner has dealt with. */
+    /**
+     * Records the version that the planner has handled, which the installation of a new host needs.
+     */
     private void record(Optional<RolloutId> rollout) {
         String version = view.goal().map(Goal::to).orElse("");
         if (view.kind() == RolloutKind.VERSION

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Rollouts in which nothing was left to do, with what they looked like then. It only spares work:
- * who has forgotten them, as a new leader has, looks at them again. Thread-safe.
+ * Remembers the state of rollouts that had nothing to do, so that they can be skipped until it
+ * changes. Only an optimization: a new leader starts empty and looks at all of them. Thread-safe.
  */
 final class QuietRollouts {
     /** A waiting target says that its window has closed when somebody looks, without any event. */

@@ -36,9 +36,9 @@ public record Rollout(
     }
 
     /**
-     * Statuses of the targets for which a fix in Git replaces the rollout: those that wait, those
-     * that made it pause, and those whose telemetry is looked at. Of versions, every other one in
-     * Git does.
+     * A fix in Git replaces the rollout if it concerns a target in one of these statuses: open,
+     * failed while the rollout is paused, or succeeded while the checks of the wave still run. A
+     * version rollout is replaced by any other version in Git.
      */
     public Set<TargetStatus> unsettled() {
         EnumSet<TargetStatus> statuses = EnumSet.copyOf(TargetStatus.OPEN);

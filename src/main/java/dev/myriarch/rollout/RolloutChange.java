@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One step of what a decision writes. Each says what it expects to find, so that of two replicas
- * that decide on the same state only one takes effect.
+ * One write of a decision. Each write names the state that it expects, so that when two replicas
+ * decide on the same state only one takes effect.
  */
 public sealed interface RolloutChange {
     /**
@@ -36,8 +36,8 @@ public sealed interface RolloutChange {
     record ApproveWave(int wave, String by) implements RolloutChange {}
 
     /**
-     * Keeps what the checks of a wave compare with: who its hosts are, who the others, and which
-     * errors its agents report. It comes before the first change of an agent.
+     * Stores the baseline for the checks of a wave: its hosts, the hosts to compare them with, and
+     * the errors that its agents already report. Written before the first agent changes.
      */
     record NoteBefore(int wave) implements RolloutChange {}
 

@@ -12,7 +12,8 @@ public final class RolloutPlanner {
     private RolloutPlanner() {}
 
     /**
-     * For one fleet and one kind of rollout; on what it has written there is nothing left to do.
+     * Plans one kind of rollout for one fleet. Planning again after the decision is written changes
+     * nothing.
      */
     public static Decision plan(FleetView view, Instant now) {
         return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS)).plan();

@@ -198,8 +198,8 @@ public final class RolloutRunner {
     }
 
     /**
-     * Those updates that may begin now. What was decided for all of them need not hold any more
-     * when the executor is asked for the last ones. It is written down that they are asked for.
+     * The updates that may begin now; they are recorded as requested. The decision for the whole
+     * wave may no longer hold by the time the executor gets the last batch.
      */
     public List<Effect.Update> due(RolloutId id, int wave, List<Effect.Update> updates) {
         EngineEvent event = new EngineEvent.ExecutorNeeded(wave, updates);

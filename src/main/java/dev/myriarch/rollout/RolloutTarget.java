@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param hostName as it was when the target was added; the agent may be gone
  * @param progress phase, steps, download and source, as the API shows them
  * @param observations what the engine has to remember
- * @param updatedAt guards updates: one that expects another time hits nothing
+ * @param updatedAt guards updates: a write that expects another time changes no row
  */
 public record RolloutTarget(
         AgentId agent,
@@ -169,7 +169,7 @@ public record RolloutTarget(
                     Optional.empty());
         }
 
-        /** The agent goes back to what it had; the message still says what went wrong before. */
+        /** The state while the agent is rolled back. The message keeps the original failure. */
         State returning() {
             return new State(
                     TargetStatus.IN_PROGRESS,

@@ -16,9 +16,7 @@ public interface RolloutViews {
     /** The targets that a decision about {@code event} looks at; empty without such a rollout. */
     Optional<RolloutView> view(RolloutId id, EngineEvent event, RolloutView.Surroundings around);
 
-    /**
-     * The same with these targets and no others, for somebody who wants to know what they wait for.
-     */
+    /** The view with only these targets, for showing why they wait. */
     Optional<RolloutView> view(
             RolloutId id, List<AgentId> targets, RolloutView.Surroundings around);
 

@@ -41,7 +41,7 @@ final class Starts {
         }
     }
 
-    /** Ends those that cannot start any more, and says what the rules say about the others. */
+    /** Ends the targets that can no longer start, and returns the verdicts for the rest. */
     private List<Waiting> settle(RolloutView view) {
         List<Waiting> waiting = new ArrayList<>();
         Map<Update, String> left = new HashMap<>();
@@ -147,7 +147,7 @@ final class Starts {
 
     private void offer(TargetView view, AgentView agent) {
         Context context = draft.context();
-        // What it had when it was planned, it may have refused since.
+        // Since the planning, the agent may have refused the configuration to go back to.
         RolloutTarget target =
                 Facts.is(agent.wanted().failed(), view.target().refs().from())
                         ? view.target().withoutWayBack()

@@ -41,7 +41,10 @@ final class TargetHolds {
         return Optional.ofNullable(byAgent.get(agent));
     }
 
-    /** Whether a target of the wave changes now; one that only has to stay healthy waits. */
+    /**
+     * Whether a target of the wave is being changed. A target that only has to stay healthy does
+     * not count.
+     */
     boolean isMoving(int wave) {
         return moving.contains(wave);
     }

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives an agent its connection: tells it what happens and does what it wants, in that order and
- * without holding its lock meanwhile. Thread-safe.
+ * Connects a simulated agent: passes events to it, then runs its effects without holding its lock.
+ * Thread-safe.
  */
 final class Player {
     private static final System.Logger LOG = System.getLogger(Player.class.getName());

@@ -28,7 +28,7 @@ public record Scenario(String description, List<Step> steps) {
 
     /** What a step does to the fleet. */
     sealed interface Action {
-        /** Whom it happens to; empty when it is nobody. */
+        /** The affected hosts; empty for a step that is not about hosts. */
         default Optional<Selection> whom() {
             return switch (this) {
                 case Break(Selection hosts, _) -> Optional.of(hosts);

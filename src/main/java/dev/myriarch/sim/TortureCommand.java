@@ -94,7 +94,7 @@ final class TortureCommand implements Callable<Integer> {
         return failed == 0 ? 0 : 1;
     }
 
-    /** One line for what would fail every case. */
+    /** Fails with one message when the server refuses to connect, instead of failing every case. */
     private static void check(Target server) {
         try {
             OptionalInt refusal = Torture.refusal(server);

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is still to be said. It is stored together with what it is about, and stays until it was
- * said: whoever stored it may be gone by then. Thread-safe.
+ * An outbox. A message is stored together with the change that it announces and stays until it is
+ * sent, so it outlives the replica that stored it. Thread-safe.
  */
 public final class PendingValues {
     /** Later, it helps nobody. */

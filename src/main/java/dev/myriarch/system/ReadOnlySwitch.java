@@ -6,8 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What this replica knows of the read-only switch, for those who ask before each message. It is
- * read again with every event about it, and each second because events may be lost. Thread-safe.
+ * This replica's copy of the read-only switch, cheap enough to ask before each message. It is
+ * reloaded on every event about the switch, and each second because events may be lost.
+ * Thread-safe.
  */
 public final class ReadOnlySwitch {
     private final ReadOnlyStore store;

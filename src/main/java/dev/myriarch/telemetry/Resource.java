@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who tells something: the attributes that the semantic conventions ask of a service.
+ * The sender of the telemetry: the attributes that the semantic conventions ask of a service.
  *
  * @param version of the program
  * @param instance id of the replica

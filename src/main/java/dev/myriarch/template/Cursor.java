@@ -46,7 +46,7 @@ final class Cursor {
         }
     }
 
-    /** Passes what may be a number; whether it is one shows when it is read. */
+    /** Skips the characters of a possible number; they are validated when the number is parsed. */
     void skipNumber() {
         accept("+-");
         String digits = accept("0") ? digitsAfterZero() : DECIMAL_DIGITS;

@@ -3,7 +3,7 @@ package dev.myriarch.template;
 import dev.myriarch.base.Value;
 import java.util.List;
 
-/** Attributes and parameters, and values for those that are missing. */
+/** Template functions that read attributes and parameters or supply defaults for them. */
 final class DataFunctions {
     private DataFunctions() {}
 

@@ -28,8 +28,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does what {@link AgentDecider} decides. Everything happens on the thread of {@link #run}, one
- * thing after the other; what takes long has threads of its own, which hand in what came of it.
+ * Carries out the decisions of {@link AgentDecider}, in order, on the thread of {@link #run}. Slow
+ * work runs on other threads, which hand their results back to that thread.
  */
 final class HostAgent {
     private static final System.Logger LOG = System.getLogger("dev.myriarch.updater");
@@ -174,7 +174,7 @@ final class HostAgent {
                     } finally {
                         tasks.add(() -> {
                             take(new Event.Rested(installer.state()));
-                            // What was installed may show in what the host tells.
+                            // The installation may have changed the facts of the host.
                             take(new Event.Observed(host.get()));
                         });
                     }

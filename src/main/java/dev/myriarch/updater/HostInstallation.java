@@ -43,7 +43,7 @@ final class HostInstallation {
 
     /**
      * Keeps the collectors of this host for one updater, as long as what is returned is open: a
-     * second one would take the swap of the first for one that was cut off, and undo it.
+     * second updater would mistake a running swap for an interrupted swap, and undo it.
      *
      * @return nothing where files cannot be locked
      * @throws ConfigException when another updater has them

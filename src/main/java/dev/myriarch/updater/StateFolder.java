@@ -63,7 +63,7 @@ final class StateFolder {
     }
 
     /**
-     * For whoever asks on this host.
+     * Stores the state of the connection, to be shown on this host.
      *
      * @param trouble why there is no connection; empty when there is one
      */

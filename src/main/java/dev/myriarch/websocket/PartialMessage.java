@@ -67,7 +67,10 @@ final class PartialMessage implements AutoCloseable {
         }
     }
 
-    /** Data that do not shrink grow a little: a bound for those that unfold to nothing. */
+    /**
+     * Bounds compressed input that inflates to nothing, with room for incompressible data, which
+     * grows a little.
+     */
     private long mostOnTheWire() {
         return inflater == null ? maxBytes : maxBytes + maxBytes / 16L + 64;
     }

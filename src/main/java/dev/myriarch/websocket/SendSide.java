@@ -103,7 +103,10 @@ final class SendSide {
         }
     }
 
-    /** Sends what {@link #answerNow} could not; whoever closed meanwhile has done it before. */
+    /**
+     * Sends the bytes that {@link #answerNow} left in the buffer. A close in the meantime has sent
+     * them already.
+     */
     void flush() throws IOException {
         try {
             lockForSending();

@@ -99,7 +99,10 @@ public final class WebSocketUpgrade {
         return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
     }
 
-    /** The connection ends too: who knows what a peer sends after a handshake that failed. */
+    /**
+     * Also closes the connection: bytes that follow a failed handshake cannot be trusted to be
+     * HTTP.
+     */
     private static boolean refuse(HttpExchange exchange, int status, String reason)
             throws IOException {
         byte[] body = (reason + "\n").getBytes(StandardCharsets.UTF_8);

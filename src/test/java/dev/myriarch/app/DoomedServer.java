@@ -22,7 +22,7 @@ final class DoomedServer {
     private DoomedServer() {}
 
     public static void main(String[] args) throws IOException {
-        LastWords.install();
+        FatalErrorHandler.install();
         ThreadHttpServer server =
                 ThreadHttpServer.create(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

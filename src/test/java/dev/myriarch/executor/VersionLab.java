@@ -151,7 +151,7 @@ public final class VersionLab implements AutoCloseable {
                         launchers,
                         agents,
                         rollouts(),
-                        new ExecutorCalls.Wishes() {
+                        new ExecutorCalls.Requester() {
                             @Override
                             public List<Effect.Update> due(
                                     RolloutId rollout, int wave, List<Effect.Update> updates) {

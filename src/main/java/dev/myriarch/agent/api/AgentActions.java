@@ -94,7 +94,7 @@ final class AgentActions {
                 202, new ActionAcceptedDto(true, Optional.of(event.text())).toValue());
     }
 
-    /** Whoever has nothing to say may leave the body out. */
+    /** The body is optional. */
     private static String reason(ApiRequest request) throws IOException {
         return request.body().length == 0
                 ? ""

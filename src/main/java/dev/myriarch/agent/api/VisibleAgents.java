@@ -34,8 +34,9 @@ record VisibleAgents(AgentStore agents) {
     }
 
     /**
-     * The same for an action. Whoever is limited gets one answer for agents of others and for those
-     * that do not exist, so that nobody finds out by asking which agents others have.
+     * The agent of the request, if the caller may change it. A caller who is limited to fleets gets
+     * the same answer for an agent of another fleet as for an unknown agent, and so cannot probe
+     * for agents.
      */
     Agent changeable(ApiRequest request) {
         FleetScope fleets = fleets(request);

@@ -41,7 +41,7 @@ public final class ArtifactHandlers {
     private final Needs needs;
     private final InstantSource clock;
 
-    /** What one change writes together. */
+    /** The stores that change in one transaction. */
     public record Stores(ArtifactStore artifacts, AuditLog audit) {}
 
     /** Tells which fleets need an artifact. */

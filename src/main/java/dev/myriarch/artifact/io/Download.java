@@ -55,7 +55,7 @@ final class Download {
     Content to(Path file) throws FetchException {
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
             long before = -1;
-            // Whoever sends nothing new twice is not asked again.
+            // A source that sends nothing new twice is not asked again.
             for (int tries = 1; ; tries++) {
                 try {
                     receive(out);

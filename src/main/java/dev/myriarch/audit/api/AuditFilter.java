@@ -31,7 +31,10 @@ import java.util.regex.Pattern;
  * is recorded here. Comes before the filter that authenticates, whose refusals count. Thread-safe.
  */
 public final class AuditFilter implements ApiFilter {
-    /** Somebody was not let do something. Others are mistakes in the request, or faults. */
+    /**
+     * The errors that count as refusals. Other errors are malformed requests or faults of the
+     * server.
+     */
     private static final Set<ErrorCode> REFUSALS =
             EnumSet.of(
                     ErrorCode.FORBIDDEN,

@@ -16,7 +16,7 @@ import java.util.List;
 record AuditCondition(String sql, Jdbc.Binder binder) {
     private static final char ANYTHING = '*';
 
-    /** What the index has of a target: all of it would not fit where somebody typed a long one. */
+    /** The index holds only the start of a target, because a long target would not fit into it. */
     private static final String INDEXED_TARGET = "left(target_id, 64) = left(?, 64)";
 
     /** Whoever filters by a name means the person, whose events have the reference. */

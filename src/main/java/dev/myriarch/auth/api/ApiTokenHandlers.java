@@ -1,7 +1,7 @@
 package dev.myriarch.auth.api;
 
 import dev.myriarch.auth.ApiToken;
-import dev.myriarch.auth.ApiTokenDesk;
+import dev.myriarch.auth.ApiTokenAdministration;
 import dev.myriarch.auth.ApiTokenUse;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.auth.Rights;
@@ -23,9 +23,9 @@ import java.util.Optional;
 
 /** The tokens with which programs call the API. Thread-safe. */
 public final class ApiTokenHandlers {
-    private final ApiTokenDesk tokens;
+    private final ApiTokenAdministration tokens;
 
-    public ApiTokenHandlers(ApiTokenDesk tokens) {
+    public ApiTokenHandlers(ApiTokenAdministration tokens) {
         this.tokens = tokens;
     }
 
@@ -45,9 +45,9 @@ public final class ApiTokenHandlers {
     private ApiResponse create(ApiRequest request) throws IOException {
         ApiTokenRequestDto wanted = ApiTokenRequestDto.read(request.json());
         try {
-            ApiTokenDesk.Created created =
+            ApiTokenAdministration.Created created =
                     tokens.create(
-                            new ApiTokenDesk.Wish(
+                            new ApiTokenAdministration.Wish(
                                     wanted.name(),
                                     new Rights(
                                             Role.of(wanted.role()).orElseThrow(),

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Ways to sign in, who I am, and sign-out. Thread-safe. */
+/** Answers requests for the sign-in methods, the current user, and sign-out. Thread-safe. */
 public final class AuthHandlers {
     private final AuthServices auth;
     private final Optional<OidcLogin> oidc;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Limits to fleets as the API writes them; no object for who has none. */
+/** Converts fleet scopes to and from API bodies. An unlimited scope has no body. */
 final class FleetScopes {
     private FleetScopes() {}
 

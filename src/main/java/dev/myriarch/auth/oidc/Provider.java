@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An identity provider as it was seen last. A job looks at it again and again, so that people do
- * not wait for that; one that is away is remembered as it was. Thread-safe.
+ * The last known state of an identity provider. A job refreshes it, so that sign-ins do not wait
+ * for that; while the provider is unreachable the old state stays. Thread-safe.
  */
 public final class Provider {
     /** For this long nobody looks again because of a sign-in: anybody may begin one. */

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Columns {@code role} and {@code fleets}, which is null for whoever is limited to no fleets, else
- * {@code {seen, changed}} with the names; what is left out means all.
+ * Columns {@code role} and {@code fleets}, which is null for an unlimited scope, else {@code {seen,
+ * changed}} with the names; what is left out means all.
  */
 final class RightsColumns {
     private static final String SEEN = "seen";

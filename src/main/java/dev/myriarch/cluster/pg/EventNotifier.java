@@ -33,7 +33,7 @@ public final class EventNotifier {
         this.clock = clock;
     }
 
-    /** Returns how many were sent; those that are too large are not. */
+    /** Returns the number of events sent. Oversized events are left out. */
     public int send(List<BusEvent> events) {
         Instant now = clock.instant();
         List<String> payloads =

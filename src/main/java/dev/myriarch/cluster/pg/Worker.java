@@ -18,7 +18,7 @@ final class Worker implements AutoCloseable {
     private final String name;
     private final CountDownLatch stop = new CountDownLatch(1);
 
-    /** What ends a pause before its time; one that nobody waits for ends the next pause. */
+    /** A permit ends the current pause early, or the next pause if the worker is busy. */
     private final Semaphore alarm = new Semaphore(0);
 
     private @Nullable Thread thread;

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 
 /** Turns blueprints and the inventory into bodies of the API. */
 final class BlueprintBodies {
-    /** Nobody should write a secret into Git; who did does not find it on a page as well. */
+    /** Secrets do not belong in Git, but if one is there, pages must not show it too. */
     private static final SecretRedactor REDACTOR = SecretRedactor.withoutHashes();
 
     private BlueprintBodies() {}

@@ -16,8 +16,8 @@ import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevWalk;
 
 /**
- * Who wrote the commits that came with the newest one. A merge is often all that its author did,
- * and the change is of somebody else.
+ * Finds the authors of all commits that arrived with the newest commit. The author of a merge often
+ * did not write the change.
  */
 final class GitAuthors {
     /** Of so many commits together the authors are looked for. */

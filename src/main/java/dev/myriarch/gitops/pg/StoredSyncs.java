@@ -42,8 +42,9 @@ final class StoredSyncs {
             """;
 
     /**
-     * A revision that was not applied comes with the next one, and so do its authors. One that
-     * comes back from the past is a new change, of whoever went back to it.
+     * The changes of a revision that was not applied arrive with the next revision, which therefore
+     * inherits its authors. Returning to an old revision counts as a new change by the person who
+     * returned to it.
      */
     private static final String ADD_COMMIT =
             """

@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 
 /** Refusals as answers, and as the results that are counted. */
 final class Refusals {
-    /** What is wrong with the request itself; the others are counted one by one. */
+    /**
+     * Findings that mean a malformed request. They share a count; every other finding has its own.
+     */
     private static final Set<String> INVALID =
             Set.of(
                     Finding.INVALID_VALUE,

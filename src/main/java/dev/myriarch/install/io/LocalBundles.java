@@ -22,8 +22,8 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /**
- * The bundles of this replica. They are fetched one after the other, and one that failed not again
- * within a minute, however often hosts ask. Thread-safe.
+ * The bundles of this replica, fetched one at a time. A failed fetch is not retried within a
+ * minute, however often hosts ask. Thread-safe.
  */
 public final class LocalBundles implements Bundles, AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.install");

@@ -54,7 +54,9 @@ final class FleetsOfEvents {
         return mine.join();
     }
 
-    /** What somebody else began; empty: nobody did. */
+    /**
+     * The lookup that another thread has begun for this event; empty if this thread is the first.
+     */
     private Optional<CompletableFuture<Optional<String>>> begin(
             String event, CompletableFuture<Optional<String>> mine) {
         lock.lock();

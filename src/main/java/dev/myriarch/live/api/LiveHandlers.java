@@ -61,24 +61,25 @@ public final class LiveHandlers {
                     ErrorCode.UNAVAILABLE,
                     "too many live streams are open, or the server stops; close some or try again");
         }
-        Wishes wishes = Wishes.of(caller.principal().role(), request.required(Query.class));
+        EventFilter filter =
+                EventFilter.of(caller.principal().role(), request.required(Query.class));
         Optional<String> lastEvent = request.header("Last-Event-ID");
-        // Connects in the body, so that one that never runs holds no place.
+        // Connects inside the body, so that a response that is never sent takes no client slot.
         return new ApiResponse.EventStream(
                 events -> {
                     Optional<LiveClient> connected = hub.connect(owner, lastEvent);
                     if (connected.isPresent()) {
-                        run(connected.get(), caller, wishes, events);
+                        run(connected.get(), caller, filter, events);
                     }
                 },
                 Map.of());
     }
 
-    private void run(LiveClient connected, Caller caller, Wishes wishes, SseWriter events)
+    private void run(LiveClient connected, Caller caller, EventFilter filter, SseWriter events)
             throws IOException {
         try (LiveClient client = connected) {
             events.comment("connected");
-            listen(client, caller, wishes, events);
+            listen(client, caller, filter, events);
         }
     }
 
@@ -86,13 +87,13 @@ public final class LiveHandlers {
      * Passes events on until the client is gone, the hub ends or the credential does. That is asked
      * with every ping, also between many events.
      */
-    private void listen(LiveClient client, Caller caller, Wishes wishes, SseWriter events)
+    private void listen(LiveClient client, Caller caller, EventFilter filter, SseWriter events)
             throws IOException {
         Instant pingAt = clock.instant().plus(ping);
         LiveClient.Next next = client.next(ping);
         while (!(next instanceof LiveClient.Next.Ended)) {
             if (next instanceof LiveClient.Next.Event(String id, LiveEvent event)
-                    && wishes.include(event)
+                    && filter.include(event)
                     && mayHear(caller.principal().fleets(), id, event.about())) {
                 events.event(id, event.name(), event.data());
             }

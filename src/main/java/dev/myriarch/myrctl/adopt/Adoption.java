@@ -19,7 +19,10 @@ public final class Adoption {
     /** The label of an enrollment token by which the fleets are told apart. */
     private static final String LABEL = "fleet";
 
-    /** What a name comes from first: receivers say most about what a part is for. */
+    /**
+     * The sections from which a name is taken, best first: receivers say most about the purpose of
+     * a part.
+     */
     private static final List<String> SECTIONS =
             List.of("receivers", "exporters", "processors", "connectors", "extensions", "service");
 

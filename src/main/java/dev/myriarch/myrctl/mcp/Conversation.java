@@ -25,7 +25,7 @@ public final class Conversation {
     private static final List<String> HANDSHAKES =
             List.of("2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05");
 
-    /** Where each request says the version and who asks. */
+    /** The protocol version in which each request carries the version and the client's identity. */
     private static final String WITHOUT_HANDSHAKE = "2026-07-28";
 
     private static final String RESERVED = "io.modelcontextprotocol/";
@@ -192,7 +192,10 @@ public final class Conversation {
         return fields;
     }
 
-    /** With what the version without a handshake wants; older ones pass over it. */
+    /**
+     * Adds the fields that the protocol version without a handshake requires; older clients ignore
+     * them.
+     */
     private Map<String, Value> complete(Map<String, Value> result) {
         Map<String, Value> fields = new TreeMap<>(result);
         fields.put("resultType", Value.of("complete"));

@@ -30,7 +30,10 @@ final class DataText {
                             + "\\x{34F}\\x{115F}\\x{1160}\\x{17B4}\\x{17B5}\\x{180B}-\\x{180F}"
                             + "\\x{2800}\\x{3164}\\x{FFA0}]");
 
-    /** From what leaves most answers as they are to what fits in any case but the strangest. */
+    /**
+     * From generous bounds, which leave most answers whole, to tight bounds, with which almost any
+     * answer fits.
+     */
     private static final List<Bounds> BOUNDS =
             List.of(
                     new Bounds(20_000, 1_000),

@@ -73,7 +73,7 @@ public record ContextFile(Path file) {
         }
     }
 
-    /** As ssh does with keys: what others could read may be known to them. */
+    /** Refuses a file that other users can access, as ssh does with keys. */
     private void refuseOthers() throws IOException {
         if (!isPosix()) {
             return;

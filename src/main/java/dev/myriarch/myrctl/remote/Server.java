@@ -202,7 +202,7 @@ public final class Server implements AutoCloseable {
                 .anyMatch(CertPathBuilderException.class::isInstance);
     }
 
-    /** Empty for no body, and for one that somebody else wrote, such as a proxy. */
+    /** Empty if the body is missing or not JSON, such as the error page of a proxy. */
     private static Optional<Value> json(byte[] body) {
         if (body.length == 0) {
             return Optional.empty();

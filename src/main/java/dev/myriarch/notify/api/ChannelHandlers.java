@@ -22,7 +22,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who is told of events, how that goes, and a way to try it. Thread-safe. */
+/**
+ * Lists the notification channels with their delivery state, and sends test messages. Thread-safe.
+ */
 public final class ChannelHandlers {
     private final Notifier notifier;
     private final ChannelState.Store states;

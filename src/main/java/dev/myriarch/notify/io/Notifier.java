@@ -152,7 +152,7 @@ public final class Notifier implements AutoCloseable {
                         }
                     }));
         }
-        // The network that fails may be what this is about: who sees it again says it again.
+        // Not marked as sent if delivery failed: it is sent again when the trouble is next seen.
         if (isTaken.get()) {
             marks.putIfAbsent("notify/sent/" + mark, new byte[0], MEMORY);
         }

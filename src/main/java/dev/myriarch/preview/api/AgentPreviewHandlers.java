@@ -198,8 +198,8 @@ public final class AgentPreviewHandlers {
     }
 
     /**
-     * Whoever is limited to fleets asks about their agents as they are: with other attributes the
-     * inventory would tell of hosts of others.
+     * A caller who is limited to fleets may only preview their agents unchanged: with other
+     * attributes the inventory would reveal hosts of other fleets.
      */
     private SupposedAgent agent(
             Snapshot snapshot,

@@ -31,7 +31,9 @@ import java.util.Optional;
  * @param rendered configurations that agents have now
  */
 public record PlanBodies(RenderedConfigs rendered, SecretRedactor redactor) {
-    /** Of one fleet; who changes a template that every host fills in another way reads a few. */
+    /**
+     * Per fleet. A template that renders differently on every host would give one change per host.
+     */
     private static final int MOST_CHANGES = 10;
 
     /**

@@ -3,7 +3,7 @@ package dev.myriarch.preview.api;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
-import dev.myriarch.cluster.Patience;
+import dev.myriarch.cluster.TimeLimiter;
 import dev.myriarch.gen.GitOpsPlanDto;
 import dev.myriarch.gen.GitOpsPlanRequestDto;
 import dev.myriarch.gen.Operation;
@@ -38,7 +38,7 @@ public final class PlanHandlers {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Semaphore turn = new Semaphore(1);
-    private final Patience patience = new Patience("gitops-plan", 1);
+    private final TimeLimiter limiter = new TimeLimiter("gitops-plan", 1);
     private final Supplier<Optional<Snapshot>> active;
     private final RepositorySource source;
     private final Previewer previewer;
@@ -93,15 +93,15 @@ public final class PlanHandlers {
 
     private GitOpsPlanDto inTime(GitOpsPlanRequestDto asked) {
         try {
-            return switch (patience.await(() -> plan(asked), LIMIT)) {
-                case Patience.Result.Done(GitOpsPlanDto plan) -> plan;
-                case Patience.Result.Crashed(MyriarchException known) -> throw known;
-                case Patience.Result.Crashed(Throwable cause) -> {
-                    patience.report(cause);
+            return switch (limiter.await(() -> plan(asked), LIMIT)) {
+                case TimeLimiter.Result.Done(GitOpsPlanDto plan) -> plan;
+                case TimeLimiter.Result.Crashed(MyriarchException known) -> throw known;
+                case TimeLimiter.Result.Crashed(Throwable cause) -> {
+                    limiter.report(cause);
                     throw new MyriarchException(
                             ErrorCode.INTERNAL, "the plan failed; the log of the server says why");
                 }
-                case Patience.Result.Overdue(), Patience.Result.Refused() ->
+                case TimeLimiter.Result.Overdue(), TimeLimiter.Result.Refused() ->
                         throw new MyriarchException(
                                 ErrorCode.TOO_MANY_REQUESTS,
                                 "the plan takes too long and was given up");

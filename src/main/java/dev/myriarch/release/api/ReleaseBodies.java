@@ -48,7 +48,10 @@ final class ReleaseBodies {
                                     .toList());
         }
 
-        /** Those that hit most collectors first; then what may concern everybody. */
+        /**
+         * The changes that affect the most collectors first, then changes that may affect any
+         * collector.
+         */
         List<ReleaseChangeDto> of(Release release, ChangeKind kind) {
             return release.changes(kind).stream()
                     .map(change -> change(release, change))

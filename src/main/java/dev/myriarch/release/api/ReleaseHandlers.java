@@ -38,7 +38,9 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Releases, what they change for the fleets, and who is behind. Thread-safe. */
+/**
+ * Answers requests about releases, their effect on the fleets, and outdated fleets. Thread-safe.
+ */
 public final class ReleaseHandlers {
     private final Stores stores;
     private final Fleets fleets;

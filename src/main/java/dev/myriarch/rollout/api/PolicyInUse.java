@@ -34,7 +34,7 @@ record PolicyInUse(PolicySnapshot policy, List<String> fleets) {
                 .toList();
     }
 
-    /** What somebody sees of it; empty when only others follow it. */
+    /** The policy as seen from this scope; empty if only fleets outside the scope use it. */
     Optional<PolicyInUse> within(FleetScope scope) {
         return Optional.of(tellingOf(scope))
                 .filter(each -> scope.seesAll() || !each.fleets().isEmpty());

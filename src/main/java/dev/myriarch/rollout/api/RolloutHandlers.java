@@ -149,7 +149,7 @@ public final class RolloutHandlers {
 
     private ApiHandler action(OperatorAction action) {
         return request -> {
-            // Whoever has nothing to say may leave the body out.
+            // The body is optional.
             RolloutActionRequestDto body =
                     RolloutActionRequestDto.read(
                             request.body().length == 0 ? Value.emptyMapping() : request.json());

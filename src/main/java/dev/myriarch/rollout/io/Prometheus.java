@@ -83,7 +83,9 @@ public final class Prometheus {
         }
     }
 
-    /** What others say is shown to people, who are not to see what we showed to them. */
+    /**
+     * Whether the answer echoes our credential. Answers are shown to users, who must not see it.
+     */
     private static boolean repeats(HttpAnswer answer, Optional<Secret> secret) {
         return secret.map(Secret::reveal)
                 .filter(text -> !text.isBlank())
@@ -148,8 +150,9 @@ public final class Prometheus {
     }
 
     /**
-     * Why the answer misses data, as those say who ask several others. What is missing could be
-     * what does not pass. Remarks about the query itself say what they are.
+     * Why the answer is partial, as reported by servers that query several backends. The missing
+     * data could be the data that fails the check. Warnings that begin with "PromQL" are about the
+     * query and are ignored.
      */
     private static Optional<String> gap(Value body) {
         return body.at("warnings").elementsOrEmpty().stream()
@@ -194,7 +197,9 @@ public final class Prometheus {
         };
     }
 
-    /** What others say, without what would disturb a line. */
+    /**
+     * A text from the answer, shortened and without control characters; empty for any other value.
+     */
     private static String text(Value value) {
         if (!(value instanceof Value.Text(String text))) {
             return "";

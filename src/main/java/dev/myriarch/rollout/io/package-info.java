@@ -1,4 +1,4 @@
-/** Asks others what a rollout wants to know. */
+/** Queries Prometheus for the checks of waves. */
 @NullMarked
 package dev.myriarch.rollout.io;
 

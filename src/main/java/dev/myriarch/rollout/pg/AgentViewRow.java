@@ -30,8 +30,8 @@ final class AgentViewRow {
             """;
 
     /**
-     * Every column that {@link #read} needs. A comparison counts only while it is one of what is
-     * offered with what is reported.
+     * Every column that {@link #read} needs. A stored comparison counts only while its two
+     * configurations are still the offered and the effective one.
      */
     static final String COLUMNS =
             """

@@ -1,6 +1,9 @@
 package dev.myriarch.rollout.pg;
 
-/** A change did not find what it expects: rolls back what the changes before it wrote. */
+/**
+ * A compare-and-set found another state than expected. Rolls back the earlier writes of the
+ * transaction.
+ */
 final class MissedException extends RuntimeException {
     MissedException() {
         super("a change missed", null, false, false);

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Configurations of all hosts, so that those that share one keep and read it once. Remembers the
- * latest ones only: a host keeps what it needs, and anything else is read again. Thread-safe.
+ * A cache of parsed configurations, so that hosts with the same configuration share one copy. It
+ * holds only the latest; a host keeps its own, and an evicted configuration is parsed again.
+ * Thread-safe.
  */
 public final class Configurations {
     private static final int REMEMBERED = 256;

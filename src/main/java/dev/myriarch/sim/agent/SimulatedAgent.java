@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An agent that somebody else connects. Every call says what time it is and returns what is to be
- * done. Confined to its caller.
+ * An agent without I/O: its caller owns the connection. Every call takes the time and returns the
+ * effects to run. Confined to its caller.
  */
 public interface SimulatedAgent {
     /** Whether no agent does anything when it hears that: the server only says that it is there. */

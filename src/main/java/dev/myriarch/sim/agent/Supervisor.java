@@ -34,7 +34,7 @@ public final class Supervisor implements SimulatedAgent {
     private static final int UID_BYTES = 16;
 
     private final Host host;
-    private final Told told;
+    private final OutgoingMessages outgoing;
     private final Dice dice;
     private Collector collector;
     private final Configurations configurations;
@@ -49,13 +49,16 @@ public final class Supervisor implements SimulatedAgent {
     private Optional<RemoteConfig> remote = Optional.empty();
     private RemoteConfigStatus status = RemoteConfigStatus.getDefaultInstance();
 
-    /** A client that was just made tells everything; one that lost its connection goes on. */
+    /** A new OpAMP client sends its full state; a client that only reconnects does not. */
     private boolean fresh = true;
 
     /** A fresh client knows no health until the collector reports the next one. */
     private boolean healthKnown;
 
-    /** After a new instance UID it applies what it is offered, even what it has already. */
+    /**
+     * After getting a new instance UID, the supervisor applies the next offer even if it already
+     * runs it.
+     */
     private boolean renamed;
 
     public Supervisor(Host host, Configurations configurations, Dice dice) {
@@ -64,7 +67,9 @@ public final class Supervisor implements SimulatedAgent {
         uid = host.uid().toString();
         collectorUid = uid;
         version = host.group().version();
-        told = new Told(host.uid(), CAPABILITIES, host.group().behavior().times().heartbeat());
+        outgoing =
+                new OutgoingMessages(
+                        host.uid(), CAPABILITIES, host.group().behavior().times().heartbeat());
         this.dice = dice;
         collector = newCollector();
     }
@@ -98,27 +103,27 @@ public final class Supervisor implements SimulatedAgent {
     @Override
     public Instant wakeAt() {
         Instant planned = collector.nextAt();
-        return planned.isBefore(told.heartbeatAt()) ? planned : told.heartbeatAt();
+        return planned.isBefore(outgoing.heartbeatAt()) ? planned : outgoing.heartbeatAt();
     }
 
     @Override
     public List<Effect> opened(Instant now) {
         if (!fresh) {
-            told.send(AgentToServer.newBuilder(), now);
-            return told.take();
+            outgoing.send(AgentToServer.newBuilder(), now);
+            return outgoing.take();
         }
         fresh = false;
-        told.restart();
-        told.send(
+        outgoing.restart();
+        outgoing.send(
                 everything().setAvailableComponents(configurations.components().summary(version)),
                 now);
         remote.ifPresent(config -> collector.begin(config, now.plus(REACTION)));
-        return told.take();
+        return outgoing.take();
     }
 
     @Override
     public void lost() {
-        told.silent();
+        outgoing.silent();
     }
 
     private AgentToServer.Builder everything() {
@@ -155,17 +160,17 @@ public final class Supervisor implements SimulatedAgent {
         if (message.hasCommand()) {
             // The client looks at nothing else in a message with a command.
             collector.restart(now.plus(REACTION));
-            told.add(new Effect.Count(Effect.Event.RESTARTED));
-            return told.take();
+            outgoing.add(new Effect.Count(Effect.Event.RESTARTED));
+            return outgoing.take();
         }
         if (message.hasAgentIdentification()
                 && message.getAgentIdentification().getNewInstanceUid().size() == UID_BYTES) {
-            told.uid(message.getAgentIdentification().getNewInstanceUid());
-            told.send(
+            outgoing.uid(message.getAgentIdentification().getNewInstanceUid());
+            outgoing.send(
                     AgentToServer.newBuilder()
                             .setAgentDescription(Description.of(host, uid, version)),
                     now);
-            told.send(AgentToServer.newBuilder().setEffectiveConfig(effective()), now);
+            outgoing.send(AgentToServer.newBuilder().setEffectiveConfig(effective()), now);
             collectorUid = text(message.getAgentIdentification().getNewInstanceUid());
             collector.restart(now.plus(REACTION));
             renamed = true;
@@ -177,7 +182,7 @@ public final class Supervisor implements SimulatedAgent {
         if (message.hasConnectionSettings() && message.getConnectionSettings().hasOpamp()) {
             connectAnew(message.getConnectionSettings().getOpamp(), now);
         }
-        return told.take();
+        return outgoing.take();
     }
 
     private static String text(ByteString uid) {
@@ -187,13 +192,13 @@ public final class Supervisor implements SimulatedAgent {
 
     private void report(long flags, Instant now) {
         if ((flags & ServerToAgentFlags.ServerToAgentFlags_ReportFullState_VALUE) != 0) {
-            told.send(
+            outgoing.send(
                     everything()
                             .setAvailableComponents(configurations.components().report(version)),
                     now);
         } else if ((flags & ServerToAgentFlags.ServerToAgentFlags_ReportAvailableComponents_VALUE)
                 != 0) {
-            told.send(
+            outgoing.send(
                     AgentToServer.newBuilder()
                             .setAvailableComponents(configurations.components().report(version)),
                     now);
@@ -217,7 +222,7 @@ public final class Supervisor implements SimulatedAgent {
             return;
         }
         status = status(RemoteConfigStatuses.RemoteConfigStatuses_APPLYING, "");
-        told.send(
+        outgoing.send(
                 AgentToServer.newBuilder()
                         .setEffectiveConfig(effective())
                         .setRemoteConfigStatus(status),
@@ -236,15 +241,15 @@ public final class Supervisor implements SimulatedAgent {
     /** The endpoint stays the one that the simulator was given, whatever is offered. */
     private void connectAnew(OpAMPConnectionSettings settings, Instant now) {
         if (settings.getHeartbeatIntervalSeconds() > 0) {
-            told.heartbeat(Duration.ofSeconds(settings.getHeartbeatIntervalSeconds()));
+            outgoing.heartbeat(Duration.ofSeconds(settings.getHeartbeatIntervalSeconds()));
         }
         disconnect(AgentToServer.newBuilder(), now);
-        told.add(new Effect.Reconnect());
+        outgoing.add(new Effect.Reconnect());
     }
 
     private void disconnect(AgentToServer.Builder message, Instant now) {
-        told.send(message.setAgentDisconnect(AgentDisconnect.getDefaultInstance()), now);
-        told.silent();
+        outgoing.send(message.setAgentDisconnect(AgentDisconnect.getDefaultInstance()), now);
+        outgoing.silent();
         fresh = true;
         healthKnown = false;
     }
@@ -256,26 +261,26 @@ public final class Supervisor implements SimulatedAgent {
                 next = collector.next(now)) {
             tell(next.get(), now);
         }
-        if (!told.heartbeatAt().isAfter(now)) {
-            told.send(AgentToServer.newBuilder(), now);
+        if (!outgoing.heartbeatAt().isAfter(now)) {
+            outgoing.send(AgentToServer.newBuilder(), now);
         }
-        return told.take();
+        return outgoing.take();
     }
 
     private void tell(Collector.Report report, Instant now) {
         switch (report) {
             case Collector.Report.Health(ComponentHealth health) -> {
                 healthKnown = true;
-                told.send(AgentToServer.newBuilder().setHealth(health), now);
+                outgoing.send(AgentToServer.newBuilder().setHealth(health), now);
             }
             case Collector.Report.Effective _ ->
-                    told.send(AgentToServer.newBuilder().setEffectiveConfig(effective()), now);
+                    outgoing.send(AgentToServer.newBuilder().setEffectiveConfig(effective()), now);
             case Collector.Report.Applied _ -> {
-                told.add(new Effect.Count(Effect.Event.CONFIG_APPLIED));
+                outgoing.add(new Effect.Count(Effect.Event.CONFIG_APPLIED));
                 tellStatus(RemoteConfigStatuses.RemoteConfigStatuses_APPLIED, "", now);
             }
             case Collector.Report.Failed(String error) -> {
-                told.add(new Effect.Count(Effect.Event.CONFIG_FAILED));
+                outgoing.add(new Effect.Count(Effect.Event.CONFIG_FAILED));
                 tellStatus(RemoteConfigStatuses.RemoteConfigStatuses_FAILED, error, now);
             }
         }
@@ -288,7 +293,7 @@ public final class Supervisor implements SimulatedAgent {
             return;
         }
         status = next;
-        told.send(AgentToServer.newBuilder().setRemoteConfigStatus(status), now);
+        outgoing.send(AgentToServer.newBuilder().setRemoteConfigStatus(status), now);
     }
 
     /** Its collector was replaced from outside, which takes a restart of both. */
@@ -298,15 +303,15 @@ public final class Supervisor implements SimulatedAgent {
         }
         if (host.group().behavior().reconnectOnUpgrade()) {
             disconnect(goodbye(), now);
-            told.add(new Effect.Reconnect());
+            outgoing.add(new Effect.Reconnect());
         } else {
-            told.send(
+            outgoing.send(
                     AgentToServer.newBuilder()
                             .setAgentDescription(Description.of(host, uid, version)),
                     now);
         }
         collector.restart(now.plus(REACTION));
-        return told.take();
+        return outgoing.take();
     }
 
     /** Its collector ends by itself. */
@@ -332,8 +337,8 @@ public final class Supervisor implements SimulatedAgent {
     @Override
     public List<Effect> stopping(Instant now) {
         disconnect(goodbye(), now);
-        told.add(new Effect.Leave());
-        return told.take();
+        outgoing.add(new Effect.Leave());
+        return outgoing.take();
     }
 
     private static AgentToServer.Builder goodbye() {

@@ -68,7 +68,7 @@ public final class Updater implements SimulatedAgent {
     private final Dice dice;
     private final Supplier<String> collectorVersion;
     private final UUID uid;
-    private final Told told;
+    private final OutgoingMessages outgoing;
     private final Agenda<Next> agenda = new Agenda<>();
     private Optional<UpdateAttempt> attempt = Optional.empty();
     private Optional<Offer> offer = Optional.empty();
@@ -92,30 +92,32 @@ public final class Updater implements SimulatedAgent {
                 new UUID(
                         host.uid().getMostSignificantBits(),
                         host.uid().getLeastSignificantBits() ^ 1);
-        told = new Told(uid, CAPABILITIES, host.group().behavior().times().heartbeat());
+        outgoing =
+                new OutgoingMessages(
+                        uid, CAPABILITIES, host.group().behavior().times().heartbeat());
     }
 
     @Override
     public Instant wakeAt() {
         Instant planned = agenda.nextAt();
-        return planned.isBefore(told.heartbeatAt()) ? planned : told.heartbeatAt();
+        return planned.isBefore(outgoing.heartbeatAt()) ? planned : outgoing.heartbeatAt();
     }
 
     @Override
     public List<Effect> opened(Instant now) {
         if (fresh) {
             fresh = false;
-            told.restart();
-            told.send(everything(), now);
+            outgoing.restart();
+            outgoing.send(everything(), now);
         } else {
-            told.send(AgentToServer.newBuilder(), now);
+            outgoing.send(AgentToServer.newBuilder(), now);
         }
-        return told.take();
+        return outgoing.take();
     }
 
     @Override
     public void lost() {
-        told.silent();
+        outgoing.silent();
     }
 
     private AgentToServer.Builder everything() {
@@ -168,9 +170,9 @@ public final class Updater implements SimulatedAgent {
         }
         if ((message.getFlags() & ServerToAgentFlags.ServerToAgentFlags_ReportFullState_VALUE)
                 != 0) {
-            told.send(everything(), now);
+            outgoing.send(everything(), now);
         }
-        return told.take();
+        return outgoing.take();
     }
 
     /** An offer is the whole set; the only package that an updater takes has an empty name. */
@@ -194,7 +196,7 @@ public final class Updater implements SimulatedAgent {
         }
         attempt = Optional.of(new UpdateAttempt(collector.getVersion(), active(), now));
         tell(PackageStatusEnum.PackageStatusEnum_Downloading, "", now);
-        told.add(new Effect.Download(collector.getFile()));
+        outgoing.add(new Effect.Download(collector.getFile()));
     }
 
     private void tellUnsupported(PackagesAvailable packages, Instant now) {
@@ -214,7 +216,7 @@ public final class Updater implements SimulatedAgent {
                                         .setErrorMessage("unsupported package")
                                         .build()));
         statuses = all.build();
-        told.send(AgentToServer.newBuilder().setPackageStatuses(statuses), now);
+        outgoing.send(AgentToServer.newBuilder().setPackageStatuses(statuses), now);
     }
 
     private String active() {
@@ -239,7 +241,7 @@ public final class Updater implements SimulatedAgent {
                                             .setErrorMessage(error)
                                             .build())
                             .build();
-            told.send(
+            outgoing.send(
                     AgentToServer.newBuilder().setPackageStatuses(statuses).setHealth(health()),
                     now);
         });
@@ -254,7 +256,7 @@ public final class Updater implements SimulatedAgent {
             STEPS.forEach((next, part) ->
                     agenda.add(now.plusMillis((long) (part * whole.toMillis())), next));
         }
-        return told.take();
+        return outgoing.take();
     }
 
     @Override
@@ -265,10 +267,10 @@ public final class Updater implements SimulatedAgent {
             Next step = next.get().step();
             attempt.ifPresent(running -> take(step, running, now));
         }
-        if (!told.heartbeatAt().isAfter(now)) {
-            told.send(AgentToServer.newBuilder(), now);
+        if (!outgoing.heartbeatAt().isAfter(now)) {
+            outgoing.send(AgentToServer.newBuilder(), now);
         }
-        return told.take();
+        return outgoing.take();
     }
 
     private void take(Next next, UpdateAttempt running, Instant now) {
@@ -278,7 +280,7 @@ public final class Updater implements SimulatedAgent {
                 if (fails() && dice.roll(host.uid(), "early" + running.version()) < 0.3) {
                     giveUp("the signature does not belong to the archive", now);
                 } else {
-                    told.send(AgentToServer.newBuilder().setHealth(health()), now);
+                    outgoing.send(AgentToServer.newBuilder().setHealth(health()), now);
                 }
             }
             case INSTALL -> {
@@ -287,12 +289,12 @@ public final class Updater implements SimulatedAgent {
             }
             case RESTART -> {
                 running.begin(Step.RESTARTING, now);
-                told.add(new Effect.Upgrade(running.version().substring(1)));
-                told.send(AgentToServer.newBuilder().setHealth(health()), now);
+                outgoing.add(new Effect.Upgrade(running.version().substring(1)));
+                outgoing.send(AgentToServer.newBuilder().setHealth(health()), now);
             }
             case CHECK -> {
                 running.begin(Step.HEALTH_CHECK, now);
-                told.send(AgentToServer.newBuilder().setHealth(health()), now);
+                outgoing.send(AgentToServer.newBuilder().setHealth(health()), now);
             }
             case END -> end(running, now);
             case BACK -> back(running, now);
@@ -313,7 +315,7 @@ public final class Updater implements SimulatedAgent {
             running.fail(reason, now);
             running.end("failed", now);
             refuse("update to %s failed: %s".formatted(running.version(), reason), now);
-            told.add(new Effect.Count(Effect.Event.UPDATE_FAILED));
+            outgoing.add(new Effect.Count(Effect.Event.UPDATE_FAILED));
         });
     }
 
@@ -327,8 +329,8 @@ public final class Updater implements SimulatedAgent {
         if (fails()) {
             running.fail("the collector is not healthy", now);
             running.begin(Step.ROLLING_BACK, now);
-            told.add(new Effect.Upgrade(running.from().substring(1)));
-            told.send(AgentToServer.newBuilder().setHealth(health()), now);
+            outgoing.add(new Effect.Upgrade(running.from().substring(1)));
+            outgoing.send(AgentToServer.newBuilder().setHealth(health()), now);
             agenda.add(now.plus(times().restart().most()).plusSeconds(1), Next.BACK);
             return;
         }
@@ -336,7 +338,7 @@ public final class Updater implements SimulatedAgent {
         installed =
                 offer.map(each -> each.collector().getFile().getContentHash()).orElse(installed);
         tell(PackageStatusEnum.PackageStatusEnum_Installed, "", now);
-        told.add(new Effect.Count(Effect.Event.UPDATE_SUCCEEDED));
+        outgoing.add(new Effect.Count(Effect.Event.UPDATE_SUCCEEDED));
     }
 
     private void back(UpdateAttempt running, Instant now) {
@@ -345,7 +347,7 @@ public final class Updater implements SimulatedAgent {
                 "update to %s failed: the collector is not healthy; rolled back to %s"
                         .formatted(running.version(), running.from()),
                 now);
-        told.add(new Effect.Count(Effect.Event.UPDATE_ROLLED_BACK));
+        outgoing.add(new Effect.Count(Effect.Event.UPDATE_ROLLED_BACK));
     }
 
     private Behavior.Times times() {
@@ -354,12 +356,12 @@ public final class Updater implements SimulatedAgent {
 
     @Override
     public List<Effect> stopping(Instant now) {
-        told.send(
+        outgoing.send(
                 AgentToServer.newBuilder().setAgentDisconnect(AgentDisconnect.getDefaultInstance()),
                 now);
-        told.silent();
+        outgoing.silent();
         fresh = true;
-        told.add(new Effect.Leave());
-        return told.take();
+        outgoing.add(new Effect.Leave());
+        return outgoing.take();
     }
 }

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** What servers know of agents, and what they make of it. */
+/** Cases that test how a server keeps and recovers the state of agents. */
 final class StateCases {
     static final List<TortureCase> ALL =
             List.of(

@@ -14,7 +14,8 @@ import java.util.Set;
 
 /**
  * Refuses a query that the API document does not describe, and leaves the {@link Query} for the
- * handler. Comes after the filter that authenticates: who is nobody learns nothing of parameters.
+ * handler. Comes after the filter that authenticates: an anonymous caller learns nothing of
+ * parameters.
  */
 public final class QueryCheck implements ApiFilter {
     /** An identity provider may add what it likes, and that is ignored (RFC 6749 section 4.1.2). */

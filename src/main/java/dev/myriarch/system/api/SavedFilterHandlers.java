@@ -27,7 +27,7 @@ public final class SavedFilterHandlers {
 
     private static final Pattern UNREADABLE = Pattern.compile("\\p{Cntrl}");
 
-    /** Who may change what others run may also put something before their eyes. */
+    /** Sharing a filter with all users takes the same permission as operating agents. */
     private static final String SHARING = "agents:operate";
 
     private final SavedFilterStore filters;

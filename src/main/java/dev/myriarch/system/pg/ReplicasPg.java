@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Table {@code replicas}: who is alive is who was heard lately, by the clock of the database.
- * Thread-safe.
+ * Table {@code replicas}. A replica is alive if its last heartbeat is recent by the clock of the
+ * database. Thread-safe.
  */
 public final class ReplicasPg implements Replicas {
     private static final String HEARTBEAT =

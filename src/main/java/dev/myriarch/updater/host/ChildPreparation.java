@@ -62,8 +62,8 @@ public final class ChildPreparation implements Preparation {
     }
 
     /**
-     * The launcher of an application image leaves this variable behind for itself. One that finds
-     * it takes its first argument for the name of a class.
+     * The launcher of an application image sets this variable for itself. A child launcher that
+     * inherits it takes its first argument for a class name.
      */
     static void forgetLauncher(Map<String, String> environment) {
         environment.remove("_JPACKAGE_LAUNCHER");

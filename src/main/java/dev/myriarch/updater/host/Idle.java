@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs something that may take as long as it likes, provided that it goes on: whatever it waits for
- * ends when nothing has happened for a while.
+ * An inactivity timeout: work may take any time as long as it makes progress, and is ended after a
+ * while without progress.
  */
 public final class Idle {
     private final Duration limit;

@@ -152,8 +152,9 @@ final class Preflight {
     }
 
     /**
-     * The supervisor starts collectors with options of its own, such as one that allows for no
-     * pipelines. What the running collector would refuse without them says nothing about a new one.
+     * The supervisor adds options of its own, such as allowing a configuration without pipelines.
+     * If the running collector also refuses the configuration without them, the refusal says
+     * nothing about the new collector.
      */
     private boolean isRefusedByBoth(Path configuration) throws IOException {
         return Files.isExecutable(active) && !accepts(active, configuration);

@@ -51,7 +51,7 @@ public final class Systemd implements HostService {
 
     @Override
     public void start() throws IOException {
-        // One that ended too often is not started again before that is forgotten.
+        // systemd refuses to start a unit that failed too often until its failures are reset.
         call("reset-failed", unit);
         call("start", unit);
     }

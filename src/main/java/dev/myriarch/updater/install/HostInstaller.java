@@ -51,7 +51,7 @@ public final class HostInstaller implements Installer {
                 });
     }
 
-    /** One that cannot be understood says at least that the host was being changed. */
+    /** Even an unreadable journal proves that the host was being changed. */
     private Optional<Journal> readJournal() throws IOException {
         try {
             return Stored.read(host.journal(), Journal::of);

@@ -13,7 +13,7 @@ public interface HostService {
     /** Empty when there is no such service. */
     Optional<Identity> find() throws IOException;
 
-    /** Returns when it has ended; one that does not run has. */
+    /** Returns once the service has stopped; at once if it is not running. */
     void stop() throws IOException;
 
     /** Returns when it has begun; nothing happens to one that runs. */

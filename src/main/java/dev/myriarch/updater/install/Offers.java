@@ -4,7 +4,7 @@ import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.updater.settings.UpdateRules;
 import java.util.Optional;
 
-/** What this host does not install, whatever the server says. Pure. */
+/** The rules by which this host refuses an offer of the server. Pure. */
 final class Offers {
     private Offers() {}
 

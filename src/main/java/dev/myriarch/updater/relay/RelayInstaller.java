@@ -52,7 +52,7 @@ final class RelayInstaller implements Installer {
             outcome = new Outcome.Failed(Reasons.of(e), true);
         } finally {
             working = null;
-            // One that came too late is not for the next attempt.
+            // Clears a late interrupt, which must not cancel the next attempt.
             boolean _ = Thread.interrupted();
         }
         Progress ended = begun.end(outcome, clock.instant());

@@ -24,7 +24,7 @@ public record RelayRules(
         int maxConnections) {
     /**
      * A host does without a relay that is slower. Low, because all hosts of a site may load at
-     * once: whoever leaves goes to the line that the relay is there to spare.
+     * once: a host that gives up falls back to the line that the relay is there to spare.
      */
     public static final int LEAST_BYTES_PER_SECOND = 64 << 10;
 

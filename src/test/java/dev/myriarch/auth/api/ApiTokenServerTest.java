@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.audit.AuditEvent;
 import dev.myriarch.auth.ApiToken;
-import dev.myriarch.auth.ApiTokenDesk;
+import dev.myriarch.auth.ApiTokenAdministration;
 import dev.myriarch.auth.AuthServices;
 import dev.myriarch.auth.EnrollmentAuthenticator;
 import dev.myriarch.auth.People;
@@ -86,11 +86,11 @@ final class ApiTokenServerTest {
                         bus,
                         clock,
                         new Random(seed));
-        ApiTokenDesk tokens =
-                new ApiTokenDesk(
+        ApiTokenAdministration tokens =
+                new ApiTokenAdministration(
                         DATABASE.database()
                                 .transactions(transaction ->
-                                        new ApiTokenDesk.Stores(
+                                        new ApiTokenAdministration.Stores(
                                                 new ApiTokenStorePg(transaction), audit::add)),
                         Samples.settings().longestTokenLife(),
                         bus::publish,

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Where people make and revoke API tokens; none of it happens without its audit event. Thread-safe.
  */
-public final class ApiTokenDesk {
+public final class ApiTokenAdministration {
     private static final int LONGEST_NAME = 100;
 
     private final Transactions<Stores> transactions;
@@ -40,7 +40,7 @@ public final class ApiTokenDesk {
      * @param events sends to every replica
      * @param random a secure source
      */
-    public ApiTokenDesk(
+    public ApiTokenAdministration(
             Transactions<Stores> transactions,
             Duration longestLife,
             Consumer<BusEvent> events,
@@ -59,7 +59,7 @@ public final class ApiTokenDesk {
     /** A token that was just made; its text is nowhere else. */
     public record Created(ApiToken token, Secret text) {}
 
-    /** Those that are not revoked first, then the newest; at most 1000. */
+    /** At most 1000 tokens, newest first, with revoked tokens at the end. */
     public List<ApiTokenUse> list() {
         return transactions.run(stores -> stores.tokens().list());
     }

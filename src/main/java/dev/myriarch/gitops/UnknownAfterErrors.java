@@ -14,19 +14,19 @@ import java.util.stream.Collectors;
  * @param broken keys of the objects with errors
  * @param unread whether there is a file or a document that nothing is known of
  */
-record Doubts(Set<String> broken, boolean unread) {
-    Doubts {
+record UnknownAfterErrors(Set<String> broken, boolean unread) {
+    UnknownAfterErrors {
         broken = Set.copyOf(broken);
     }
 
-    static Doubts of(Collection<Issue> issues) {
+    static UnknownAfterErrors of(Collection<Issue> issues) {
         Set<String> broken =
                 issues.stream()
                         .filter(Issue::isError)
                         .map(Issue::object)
                         .collect(Collectors.toCollection(HashSet::new));
         boolean unread = broken.remove("");
-        return new Doubts(broken, unread);
+        return new UnknownAfterErrors(broken, unread);
     }
 
     /** Whether an object that is not there may be one that could not be read. */

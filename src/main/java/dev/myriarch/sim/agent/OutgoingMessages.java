@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What an agent tells on its connection: numbers messages, and remembers when the next heartbeat is
- * due. Confined to its agent.
+ * Numbers the messages of an agent, and remembers when the next heartbeat is due. Confined to its
+ * agent.
  */
-final class Told {
+final class OutgoingMessages {
     private final long capabilities;
     private ByteString uid;
     private long sequence;
@@ -21,7 +21,7 @@ final class Told {
     private Instant heartbeatAt = Instant.MAX;
     private List<Effect> effects = new ArrayList<>(1);
 
-    Told(UUID uid, long capabilities, Duration heartbeat) {
+    OutgoingMessages(UUID uid, long capabilities, Duration heartbeat) {
         this.heartbeat = heartbeat;
         this.uid = bytes(uid);
         this.capabilities = capabilities;

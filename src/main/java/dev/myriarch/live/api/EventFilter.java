@@ -6,19 +6,22 @@ import dev.myriarch.live.LiveEvent;
 import java.util.List;
 
 /**
- * What a client wants to hear of all that it may.
+ * The events that a client subscribed to, among those that it may see.
  *
  * @param topics first words of event names; empty: all
  * @param ids of agents and rollouts, and names of fleets; empty: all
  */
-record Wishes(Role role, List<String> topics, List<String> ids) {
+record EventFilter(Role role, List<String> topics, List<String> ids) {
     private static final String AUDIT = "audit";
 
-    static Wishes of(Role role, Query query) {
-        return new Wishes(role, query.texts("topics"), query.texts("ids"));
+    static EventFilter of(Role role, Query query) {
+        return new EventFilter(role, query.texts("topics"), query.texts("ids"));
     }
 
-    /** To read everything again is for everybody: whoever missed something does not know what. */
+    /**
+     * An event without a topic asks for a reload. Every client gets it, because the missed events
+     * are unknown.
+     */
     boolean include(LiveEvent event) {
         String topic = event.name().substring(0, Math.max(0, event.name().indexOf('.')));
         if (topic.isEmpty()) {

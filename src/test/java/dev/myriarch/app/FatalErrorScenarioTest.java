@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server that cannot go on does not live on with an open port. */
-class LastWordsScenarioTest {
+class FatalErrorScenarioTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
     @ParameterizedTest
@@ -42,7 +42,7 @@ class LastWordsScenarioTest {
                                 "GET %s HTTP/1.1\r\nHost: localhost\r\n\r\n"
                                         .formatted(path)
                                         .getBytes(StandardCharsets.US_ASCII));
-                assertThat(server.awaitEnd(SOON)).isEqualTo(LastWords.EXIT_CODE);
+                assertThat(server.awaitEnd(SOON)).isEqualTo(FatalErrorHandler.EXIT_CODE);
             }
             // Other threads may still log while the process ends.
             assertThat(server.errors()).anyMatch(line -> line.startsWith(words));

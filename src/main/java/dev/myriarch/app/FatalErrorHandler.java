@@ -14,11 +14,11 @@ import java.nio.charset.StandardCharsets;
  * the process at once, without an orderly stop, which could hang: connections break, agents go to
  * another replica, and the database gives the lead to another one.
  */
-final class LastWords implements Thread.UncaughtExceptionHandler {
+final class FatalErrorHandler implements Thread.UncaughtExceptionHandler {
     /** Of a server that ended itself. */
     static final int EXIT_CODE = 70;
 
-    private static final Logger LOG = System.getLogger(LastWords.class.getName());
+    private static final Logger LOG = System.getLogger(FatalErrorHandler.class.getName());
 
     /** Made beforehand: there may be no memory left for a text. */
     private static final byte[] NO_MEMORY =
@@ -30,7 +30,7 @@ final class LastWords implements Thread.UncaughtExceptionHandler {
 
     /** From now on, for every thread of the process. */
     static void install() {
-        Thread.setDefaultUncaughtExceptionHandler(new LastWords());
+        Thread.setDefaultUncaughtExceptionHandler(new FatalErrorHandler());
     }
 
     @Override

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * a thread of its own, which keeps neither the caller nor the end of the process; its result counts
  * no more. For work without effects, or whose effects may come at any time. Thread-safe.
  */
-public final class Patience {
-    private static final Logger LOG = System.getLogger(Patience.class.getName());
+public final class TimeLimiter {
+    private static final Logger LOG = System.getLogger(TimeLimiter.class.getName());
 
     private static final int SHOWN_FRAMES = 12;
 
@@ -43,7 +43,7 @@ public final class Patience {
      * @param name of the threads
      * @param maximumLeft how many may be left behind at a time; each may keep a processor busy
      */
-    public Patience(String name, int maximumLeft) {
+    public TimeLimiter(String name, int maximumLeft) {
         this.name = name;
         this.maximumLeft = maximumLeft;
     }
