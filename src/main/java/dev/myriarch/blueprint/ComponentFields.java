@@ -170,10 +170,19 @@ final class ComponentFields {
 
         private static List<ReleaseFields> read() {
             ComponentFieldsReader reader = new ComponentFieldsReader();
-            return new String(bytes("index.txt"), StandardCharsets.UTF_8)
-                    .lines()
-                    .map(version -> reader.read(bytes(version + ".json")))
+            List<String> withOperators = lines("operators/index.txt");
+            return lines("index.txt").stream()
+                    .map(version ->
+                            reader.read(
+                                    bytes(version + ".json"),
+                                    withOperators.contains(version)
+                                            ? Optional.of(bytes("operators/" + version + ".json"))
+                                            : Optional.empty()))
                     .toList();
+        }
+
+        private static List<String> lines(String name) {
+            return new String(bytes(name), StandardCharsets.UTF_8).lines().toList();
         }
 
         /** Class path only: the descriptions are part of the program, like its classes. */

@@ -30,9 +30,11 @@ final class ComponentFieldsReader {
     private final Map<FieldShape, FieldShape> shared = new HashMap<>();
 
     /**
+     * @param operators the description of the operators of log receivers in the same release
      * @throws RuntimeException when it is no such description; these files are ours
      */
-    ReleaseFields read(byte[] content) {
+    ReleaseFields read(byte[] content, Optional<byte[]> operators) {
+        Optional<Value> operator = operators.map(ComponentFieldsReader::operator);
         JsonObject file = JsonObject.ofStored(Json.read(content), "component description");
         String version = file.text("version");
         Map<ComponentKind, Map<String, ReleaseFields.Component>> components =
@@ -40,13 +42,13 @@ final class ComponentFieldsReader {
         Optional<ReleaseFields.Component> telemetry = Optional.empty();
         for (JsonObject each : file.objects("components")) {
             if (each.text("kind").equals("service")) {
-                telemetry = Optional.of(component(each));
+                telemetry = Optional.of(component(each, operator));
                 continue;
             }
             ComponentKind kind =
                     ComponentKind.of(each.text("kind"))
                             .orElseThrow(() -> invalid("kind " + each.text("kind")));
-            ReleaseFields.Component component = component(each);
+            ReleaseFields.Component component = component(each, operator);
             Map<String, ReleaseFields.Component> types =
                     components.computeIfAbsent(kind, _ -> new HashMap<>());
             types.put(each.text("type"), component);
@@ -59,10 +61,34 @@ final class ComponentFieldsReader {
                 telemetry);
     }
 
-    private ReleaseFields.Component component(JsonObject each) {
+    private static Value operator(byte[] content) {
+        return JsonObject.ofStored(Json.read(content), "operator description")
+                .objects("components")
+                .getFirst()
+                .value("settings")
+                .orElseThrow();
+    }
+
+    private static Value withOperators(Value settings, Value operator) {
+        if (settings instanceof Value.Mapping(var whole)
+                && whole.get("fields") instanceof Value.Mapping(var fields)
+                && fields.get("operators") instanceof Value.Mapping(var list)) {
+            return with(whole, "fields", with(fields, "operators", with(list, "items", operator)));
+        }
+        return settings;
+    }
+
+    private static Value with(Map<String, Value> entries, String key, Value value) {
+        Map<String, Value> changed = new HashMap<>(entries);
+        changed.put(key, value);
+        return new Value.Mapping(changed);
+    }
+
+    private ReleaseFields.Component component(JsonObject each, Optional<Value> operator) {
+        Value settings = each.value("settings").orElseThrow();
         return new ReleaseFields.Component(
                 Set.copyOf(each.texts("signals")),
-                shape(each.value("settings").orElseThrow()),
+                shape(operator.map(one -> withOperators(settings, one)).orElse(settings)),
                 each.objects("needs").stream().map(ComponentFieldsReader::need).toList());
     }
 

@@ -31,6 +31,23 @@ final class ComponentDescriptionsTest {
         }
     }
 
+    @Test
+    void operatorsAreDescribedWhereAReceiverHasThem() throws IOException {
+        String state =
+                Sha256.hex(
+                        Files.readString(GENERATOR.resolve("fields.go"))
+                                + Files.readString(Path.of("scripts/operator-fields/main.go")));
+        for (String version : Files.readAllLines(DESCRIPTIONS.resolve("index.txt"))) {
+            if (Files.readString(DESCRIPTIONS.resolve(version + ".json"))
+                    .contains("\"operators\":")) {
+                assertThat(DESCRIPTIONS.resolve("operators", version + ".json"))
+                        .as("stale: run scripts/describe-operators " + version)
+                        .content()
+                        .contains(state);
+            }
+        }
+    }
+
     /** As stamp.go does it: without blank lines and lines of comments. */
     private static String stamp() throws IOException {
         StringBuilder lines = new StringBuilder();

@@ -198,6 +198,18 @@ final class FieldCheckTest {
     }
 
     @Test
+    void operatorsOfLogReceiversAreChecked() {
+        String receiver = "receivers: {file_log: {include: [a], operators: [%s]}}";
+        assertThat(codes(receiver.formatted("{type: json_parser, parse_form: body}")))
+                .containsExactly(
+                        "unknown_component_field 1 c.receivers.file_log.operators[0].parse_form");
+        assertThat(codes(receiver.formatted("{type: regex_parser, regex: [a-z]}")))
+                .containsExactly("component_field_type 1 c.receivers.file_log.operators[0].regex");
+        assertThat(codes(receiver.formatted("{type: add, value: {a: 1}, output: next}"))).isEmpty();
+        assertThat(codes(receiver.formatted("{type: of_a_vendor, dictionary: a}"))).isEmpty();
+    }
+
+    @Test
     void policiesOfTailSamplingAndOpampOverHttpAreKnown() {
         assertThat(
                         codes(
@@ -343,7 +355,8 @@ final class FieldCheckTest {
                          "signals": ["logs"], "settings": {"fields": {"common": "int", "%s": "int"}}}]}
                         """
                                 .formatted(version, key)
-                                .getBytes(StandardCharsets.UTF_8));
+                                .getBytes(StandardCharsets.UTF_8),
+                        Optional.empty());
     }
 
     private static Finding only(String yaml) {

@@ -80,12 +80,15 @@ final class PublicConfigurationsTest {
 
     /** Errors and warnings about the blueprint that holds the configuration. */
     private static List<Issue> issues(Path file) throws IOException {
-        String config =
+        return issues(
                 Files.readString(file)
                         .replace("\uFEFF", "")
                         .lines()
                         .filter(line -> !line.matches("(---|\\.\\.\\.)\\s*(#.*)?"))
-                        .collect(Collectors.joining("\n"));
+                        .collect(Collectors.joining("\n")));
+    }
+
+    static List<Issue> issues(String config) {
         return TestRepository.empty()
                 .blueprint("b", config)
                 .object("Fleet", "f", "selector: {matchAttributes: {os.type: linux}}\nblueprint: b")
