@@ -90,7 +90,8 @@ public final class HttpCaller {
         // Says what is wrong with the address before anybody is called.
         byte[] direct = head(call, RequestText.target(uri));
         int port = uri.getPort() >= 0 ? uri.getPort() : (secure ? 443 : 80);
-        Outbound.Route route = outbound.route(uri.getHost(), port, proxy, deadline);
+        Outbound.Route route =
+                outbound.route(uri.getHost(), port, proxy, toConnect(call.limits(), deadline));
         TimedConnection connection = null;
         try {
             connection =
@@ -114,6 +115,17 @@ public final class HttpCaller {
             }
             connection.close();
             throw connection.explain(e);
+        }
+    }
+
+    /** A peer that does not even take the connection is silent as well. */
+    private static Deadline toConnect(HttpCall.Limits limits, Deadline whole) {
+        try {
+            return limits.silence().compareTo(whole.left()) < 0
+                    ? new Deadline(limits.silence())
+                    : whole;
+        } catch (IOException over) {
+            return whole;
         }
     }
 

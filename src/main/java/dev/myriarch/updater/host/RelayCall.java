@@ -8,8 +8,11 @@ import dev.myriarch.outbound.HttpOptions;
 import dev.myriarch.outbound.HttpStream;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.Reasons;
 import dev.myriarch.updater.settings.RelayRules;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -22,11 +25,15 @@ import java.util.Optional;
  * one thread.
  */
 final class RelayCall {
+    private static final Logger LOG = System.getLogger("dev.myriarch.updater");
+
     /**
-     * For the connection, the first byte, and every pause. Long enough for a small host that is
-     * busy: its first TLS connection takes seconds of computing.
+     * For each wait on the socket. What a busy host computes between them is not the relay's fault.
      */
     private static final Duration SILENCE = Duration.ofSeconds(15);
+
+    /** With all computing, and however slowly it drips its bytes. */
+    private static final Duration UNTIL_ANSWER = Duration.ofMinutes(1);
 
     /** However fast it is: somebody may send for ever. */
     private static final Duration WHOLE_TIME = Duration.ofMinutes(10);
@@ -81,27 +88,40 @@ final class RelayCall {
      * @throws IOException with the reason when it is no use, at the latest after ten minutes
      */
     void load(long mostBytes, Receiver receiver) throws IOException {
-        HttpCall.Limits limits = new HttpCall.Limits(WHOLE_TIME, mostBytes, 0);
-        Map<String, String> headers = Map.of("Authorization", "Bearer " + key.reveal());
+        Idle idle = new Idle(SILENCE);
+        try (HttpStream answer = ask(mostBytes)) {
+            if (answer.status() != 200) {
+                throw new IOException("it answered " + answer.status());
+            }
+            // By that it is known whether the disk has room for it.
+            if (answer.header("Content-Length").isEmpty()) {
+                throw new IOException("it does not say how much it sends");
+            }
+            since = System.nanoTime();
+            idle.run(() -> {
+                receiver.receive(answer, idle);
+                return address;
+            });
+        }
+    }
+
+    /** Twice, because all hosts of a wave come in the same moment, and the crowd is soon over. */
+    private HttpStream ask(long mostBytes) throws IOException {
+        HttpCall call =
+                HttpCall.get(
+                        address,
+                        Map.of("Authorization", "Bearer " + key.reveal()),
+                        new HttpCall.Limits(WHOLE_TIME, mostBytes, 0, SILENCE));
         // Not through the proxy, which leads away from the site.
         HttpCaller http =
                 Outbound.ofHost(Optional.empty(), Optional.empty())
                         .http(HttpOptions.knowing(certificate));
-        Idle idle = new Idle(SILENCE);
-        idle.run(() -> {
-            try (HttpStream answer = http.open(HttpCall.get(address, headers, limits))) {
-                if (answer.status() != 200) {
-                    throw new IOException("it answered " + answer.status());
-                }
-                // By that it is known whether the disk has room for it.
-                if (answer.header("Content-Length").isEmpty()) {
-                    throw new IOException("it does not say how much it sends");
-                }
-                since = System.nanoTime();
-                receiver.receive(answer, idle);
-            }
-            return address;
-        });
+        try {
+            return new Idle(UNTIL_ANSWER).run(() -> http.open(call));
+        } catch (IOException first) {
+            LOG.log(Level.INFO, "{0} is asked once more: {1}", this, Reasons.of(first));
+            return new Idle(UNTIL_ANSWER).run(() -> http.open(call));
+        }
     }
 
     /**

@@ -37,6 +37,9 @@ final class RelayListener implements AutoCloseable {
     private static final String OPERATION = "relayedArchive";
     private static final Duration LAST_ANSWERS = Duration.ofSeconds(5);
 
+    /** A host that is sent away loads over the line that the relay is there to spare. */
+    private static final Duration BUSY_HOST = Duration.ofSeconds(30);
+
     private final RelayedArchives archives;
     private final RelayKey key;
     private final SharedRate rate;
@@ -73,15 +76,10 @@ final class RelayListener implements AutoCloseable {
 
     private static HttpLimits limits(int connections) {
         return new HttpLimits(
-                new HttpLimits.Head(1 << 10, 4 << 10, 30, Duration.ofSeconds(5)),
+                new HttpLimits.Head(1 << 10, 4 << 10, 30, BUSY_HOST),
                 new HttpLimits.Body(1 << 10, Duration.ofSeconds(5), 1024, 1 << 10),
                 new HttpLimits.Connections(
-                        connections + 10,
-                        128,
-                        Duration.ofSeconds(5),
-                        Duration.ofSeconds(10),
-                        256 << 10,
-                        100),
+                        connections + 10, 128, BUSY_HOST, BUSY_HOST, 256 << 10, 100),
                 new HttpLimits.Guests(connections, Math.max(1, connections / 4), List.of()));
     }
 

@@ -259,6 +259,27 @@ class RelayServerTest {
         assertThat(ranges).hasValue(0);
     }
 
+    @Test
+    void oneConnectionThatFailsDoesNotSendAHostToTheServer() throws Exception {
+        AtomicInteger connections = new AtomicInteger();
+        try (RawServer crowded =
+                new RawServer(socket -> {
+                    RawServer.head(socket);
+                    if (connections.incrementAndGet() > 1) {
+                        OutputStream out = socket.getOutputStream();
+                        out.write(
+                                "HTTP/1.1 200 OK\r\nContent-Length: 200000\r\n\r\n"
+                                        .getBytes(StandardCharsets.US_ASCII));
+                        out.write(archives.get("archive1"));
+                    }
+                })) {
+            String url = "http://127.0.0.1:" + crowded.port();
+            assertThat(load(offer(1, Map.of(Brand.RELAY_HEADER, url)), "host")).exists();
+        }
+        assertThat(connections).hasValue(2);
+        assertThat(asked).hasValue(0);
+    }
+
     /** Nobody could tell before whether the disk has room for it. */
     @Test
     void whoDoesNotSayHowMuchItSendsIsNoUse() throws Exception {
