@@ -3599,7 +3599,7 @@ components:
         site: {type: string, description: site.id of the hosts that it is for}
         url: {type: string, description: Where these hosts reach it}
         online: {type: boolean}
-        used: {type: boolean, description: Whether artifacts.relays lets the hosts of the site use it}
+        used: {type: boolean, description: Whether the label relay of its enrollment token and artifacts.relays let the hosts of the site use it}
         heldBytes: {type: integer, format: int64}
         loadedBytes: {type: integer, format: int64, description: From the server since the relay started}
         servedBytes: {type: integer, format: int64, description: To hosts since the relay started}

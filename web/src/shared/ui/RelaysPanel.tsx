@@ -62,6 +62,8 @@ function statusOf(relay: Relay, version: string | undefined): StatusWord {
 }
 
 function heldText(relay: Relay, version: string | undefined): string {
+  if (!relay.used)
+    return `needs a token with the label relay=${relay.site}, and relays switched on`;
   if (version) return has(relay, version) ? `has ${version}` : `does not have ${version} yet`;
   const versions = new Set(relay.archives.map((archive) => archive.version ?? 'an old file'));
   return versions.size === 0 ? 'nothing cached yet' : `cached: ${[...versions].join(', ')}`;

@@ -7,11 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A host that gives packages to its neighbours, as it describes itself. Nothing of it is proved,
- * and nobody relies on it: hosts check what they get, and fall back to the server.
+ * A host that gives packages to its neighbours, as it describes itself. Only its token is proved,
+ * and nobody relies on the rest: hosts check what they get, and fall back to the server.
  *
  * @param hostName may be empty
  * @param site {@code site.id} of the hosts that it is for
+ * @param appointed whether its enrollment token lets it be the relay of this site
  * @param url where they reach it, without a path
  * @param certificate SHA-256 of its certificate; empty without TLS
  * @param archives what it has and did
@@ -21,6 +22,7 @@ public record Relay(
         String hostName,
         boolean online,
         String site,
+        boolean appointed,
         String url,
         String certificate,
         Archives archives) {

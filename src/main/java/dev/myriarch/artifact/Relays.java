@@ -31,8 +31,12 @@ public final class Relays {
             except = Set.copyOf(except);
         }
 
-        /** Whether hosts of the site use relays. */
-        public boolean allows(String site) {
+        /** Whether the hosts of its site use this relay while it is online. */
+        public boolean uses(Relay relay) {
+            return relay.appointed() && allows(relay.site()) && relay.isSound();
+        }
+
+        private boolean allows(String site) {
             return !site.isEmpty() && auto != except.contains(site);
         }
     }
@@ -61,7 +65,7 @@ public final class Relays {
         return rule.allows(site)
                 ? relays(since, now).stream()
                         .filter(relay -> relay.online() && relay.site().equals(site))
-                        .filter(Relay::isSound)
+                        .filter(rule::uses)
                         .toList()
                 : List.of();
     }

@@ -31,6 +31,9 @@ public final class Brand {
     /** Prefix of the steps below {@link #UPDATE_COMPONENT}. */
     public static final String UPDATE_STEP_PREFIX = "step:";
 
+    /** Label of an enrollment token: the site whose relay its holder may be, or {@code *}. */
+    public static final String RELAY_LABEL = "relay";
+
     /** Attribute with which a relay tells where hosts of its site reach it. */
     public static final String RELAY_URL_ATTRIBUTE = "dev.myriarch.relay.url";
 

@@ -28,6 +28,7 @@ class RelayRuleTest {
                 "host",
                 online,
                 site,
+                true,
                 "http://10.0.0.5:8485",
                 "",
                 new Relay.Archives(
@@ -114,6 +115,7 @@ class RelayRuleTest {
                         "host",
                         true,
                         "a",
+                        true,
                         url,
                         "",
                         new Relay.Archives(Map.of(WANTED, 1L), Map.of(), 0, 0));

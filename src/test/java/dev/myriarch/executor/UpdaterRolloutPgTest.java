@@ -153,7 +153,7 @@ class UpdaterRolloutPgTest {
                 new Description(
                         Map.of("host.name", "host-1", "service.version", "0.149.0"),
                         all,
-                        Map.of(),
+                        Map.of(Brand.RELAY_LABEL, "0042"),
                         Map.of(),
                         0),
                 "token",

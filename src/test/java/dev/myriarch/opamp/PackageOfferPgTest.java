@@ -11,6 +11,8 @@ import dev.myriarch.agent.UpdateAttempts;
 import dev.myriarch.artifact.ArtifactId;
 import dev.myriarch.artifact.DownloadTokens;
 import dev.myriarch.artifact.PackageOffer;
+import dev.myriarch.artifact.Relays;
+import dev.myriarch.artifact.pg.RelayStorePg;
 import dev.myriarch.base.Brand;
 import dev.myriarch.base.Sha256;
 import dev.myriarch.base.Value;
@@ -41,6 +43,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -251,8 +254,39 @@ class PackageOfferPgTest {
                         "Myriarch-Relay-Key: " + StoredPackages.TOKENS.relayKey(relay).reveal());
     }
 
+    @Test
+    void onlyItsTokenMakesAnAgentTheRelayOfASite() {
+        assertThat(becomesRelay("a", Map.of())).isFalse();
+        assertThat(becomesRelay("b", Map.of("relay", "a"))).isFalse();
+        assertThat(becomesRelay("c", Map.of("relay", "c"))).isTrue();
+        assertThat(becomesRelay("d", Map.of("relay", "*"))).isTrue();
+    }
+
+    private boolean becomesRelay(String site, Map<String, String> tokenLabels) {
+        Map<String, String> claim =
+                Map.of(
+                        "site.id",
+                        site,
+                        "labels.relay",
+                        site,
+                        Brand.RELAY_URL_ATTRIBUTE,
+                        "http://a:1");
+        describe(new AgentId(UUID.randomUUID()), AgentKind.UPDATER, claim, tokenLabels);
+        return new Relays(new RelayStorePg(desk.database), new Relays.Rule(true, Set.of()))
+                .of(site, desk.clock.instant())
+                .isPresent();
+    }
+
     private void describe(AgentId id, AgentKind kind, Map<String, String> attributes) {
-        Description description = new Description(Map.of(), attributes, Map.of(), Map.of(), 0);
+        describe(id, kind, attributes, Map.of(Brand.RELAY_LABEL, "0042"));
+    }
+
+    private void describe(
+            AgentId id,
+            AgentKind kind,
+            Map<String, String> attributes,
+            Map<String, String> tokenLabels) {
+        Description description = new Description(Map.of(), attributes, tokenLabels, Map.of(), 0);
         AgentReports.describe(desk.store, id, kind, description, "t", desk.clock.instant());
         AgentReports.online(desk.store, id, "r", "websocket", "::1", desk.clock.instant());
     }

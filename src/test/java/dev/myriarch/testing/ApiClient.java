@@ -50,7 +50,7 @@ public final class ApiClient {
         return send(request(path).POST(HttpRequest.BodyPublishers.noBody()).build()).statusCode();
     }
 
-    /** The answer to a body that is JSON; any other status than 200 is an error. */
+    /** The answer to a body that is JSON; any status but a success is an error. */
     public Value answer(String path, String body) {
         HttpResponse<String> response =
                 send(
@@ -58,7 +58,7 @@ public final class ApiClient {
                                 .header("Content-Type", "application/json")
                                 .POST(HttpRequest.BodyPublishers.ofString(body))
                                 .build());
-        if (response.statusCode() != 200) {
+        if (response.statusCode() / 100 != 2) {
             throw new AssertionError(path + " answered " + response.body());
         }
         return Json.read(response.body());

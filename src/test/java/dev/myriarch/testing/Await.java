@@ -27,6 +27,24 @@ public final class Await {
     /** The same with words that are found when the time is over. */
     public static <T> T present(
             Supplier<String> what, Duration limit, Supplier<Optional<T>> supplier) {
+        return look(what, limit, 10, supplier);
+    }
+
+    /** For what takes minutes: a hundred looks a second would take the processor from it. */
+    public static void patiently(Supplier<String> what, Duration limit, BooleanSupplier condition) {
+        boolean _ =
+                look(
+                        what,
+                        limit,
+                        500,
+                        () -> Optional.of(true).filter(_ -> condition.getAsBoolean()));
+    }
+
+    private static <T> T look(
+            Supplier<String> what,
+            Duration limit,
+            int pauseMillis,
+            Supplier<Optional<T>> supplier) {
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {
             Optional<T> value = supplier.get();
@@ -36,7 +54,7 @@ public final class Await {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("not within " + limit.toMillis() + " ms: " + what.get());
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
         }
     }
 

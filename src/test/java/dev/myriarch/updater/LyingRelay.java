@@ -57,12 +57,13 @@ final class LyingRelay implements Installer {
     }
 
     /** Connects to the server as the relay of a site, until what is returned is closed. */
-    static AutoCloseable pretend(DevServer server, Path folder, String site, String url) {
+    static AutoCloseable pretend(
+            DevServer server, String token, Path folder, String site, String url) {
         UpdaterSettings settings =
                 UpdaterSettings.READER
                         .parse(
                                 "server: {endpoint: 'ws://127.0.0.1:%d/v1/opamp', token: '%s'}"
-                                        .formatted(server.port(), server.enrollmentToken()),
+                                        .formatted(server.port(), token),
                                 Map.of())
                         .settings();
         LyingRelay liar = new LyingRelay(site, url);

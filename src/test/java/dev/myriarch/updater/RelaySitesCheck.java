@@ -108,7 +108,7 @@ final class RelaySitesCheck {
     private void close() {
         hosts.stream()
                 .flatMap(host -> host.errors().stream())
-                .filter(line -> line.contains("is no use, so the server is asked"))
+                .filter(line -> line.contains("the relay "))
                 .forEach(System.out::println);
         for (AutoCloseable each : open) {
             try {
@@ -149,8 +149,8 @@ final class RelaySitesCheck {
         System.out.println("all run %s; %s is declared …".formatted(OLD, NEW));
         Instant begun = Instant.now();
         declare(NEW);
-        Await.until(
-                "a host loads from the relay that dies",
+        Await.patiently(
+                () -> "a host loads from the relay that dies",
                 Duration.ofMinutes(5),
                 () -> isRelayed(sites.get(2)));
         dying.process().destroyForcibly();
@@ -294,6 +294,13 @@ final class RelaySitesCheck {
         return command;
     }
 
+    private static String relayToken(Site site, DevServer server) {
+        String wish =
+                "{\"name\": \"relay %1$d\", \"labels\": {\"relay\": \"site-%1$d\"}}"
+                        .formatted(site.number());
+        return ApiClient.text(server.api().answer("/enrollment-tokens", wish), "secret");
+    }
+
     private void lie(Site site, DevServer server, int size) {
         open.push(
                 ProcessUnderTest.start(
@@ -303,6 +310,7 @@ final class RelaySitesCheck {
         open.push(
                 LyingRelay.pretend(
                         server,
+                        relayToken(site, server),
                         work.resolve("liar"),
                         "site-" + site.number(),
                         "http://%s:%d".formatted(site.inside(), PORT)));
@@ -316,17 +324,19 @@ final class RelaySitesCheck {
                         """
                         server: {endpoint: "%s", token: "%s"}
                         stateDir: %s
-                        relay: {site: "site-%d", url: "https://%s:%d", maxBytesPerSecond: %d, maxConnections: 30}
+                        relay: {site: "site-%d", url: "https://%s:%d", %s}
                         """
                                 .formatted(
                                         endpoint(site, server),
-                                        server.enrollmentToken(),
+                                        relayToken(site, server),
                                         folder,
                                         site.number(),
                                         site.inside(),
                                         PORT,
                                         // Slow enough to die in the middle.
-                                        site.relay().equals("dies") ? 2_000_000 : 0));
+                                        site.relay().equals("dies")
+                                                ? "maxBytesPerSecond: 2000000, maxConnections: 30"
+                                                : ""));
         return ProcessUnderTest.start(
                 command(
                         site,
@@ -369,8 +379,8 @@ final class RelaySitesCheck {
     }
 
     private static void await(DevServer server, String version, int expected) {
-        Await.until(
-                expected + " collectors report " + version,
+        Await.patiently(
+                () -> expected + " collectors report " + version,
                 LONG,
                 () -> {
                     Value agents;

@@ -66,7 +66,7 @@ public final class RelayHandlers {
                 relay.site(),
                 relay.url(),
                 relay.online(),
-                rule.allows(relay.site()),
+                rule.uses(relay),
                 archives.heldBytes(),
                 archives.loadedBytes(),
                 archives.servedBytes(),

@@ -22,21 +22,23 @@ public final class RelayStorePg implements RelayStore {
     private static final int MOST = 10_000;
 
     /**
-     * In the words of the index {@code agents_relays}. The oldest come first, so that nobody takes
-     * the place of a relay by claiming to be one too.
+     * In the words of the index {@code agents_relays}. No crowd of claims pushes an appointed one
+     * out of the list, and a second one of a site does not take the place of the first.
      */
     private static final String ALL =
             """
             SELECT id, host_name, online, non_identifying ->> 'site.id' AS site,
               non_identifying ->> '%s' AS url, non_identifying ->> '%s' AS certificate,
-              health -> 'components' -> '%s' ->> 'components' AS relayed
+              health -> 'components' -> '%s' ->> 'components' AS relayed,
+              (token_labels ->> '%s' IN ('*', non_identifying ->> 'site.id')) IS TRUE AS appointed
             FROM agents WHERE kind = 'updater' AND non_identifying ->> '%1$s' <> ''
-            ORDER BY created_at, id LIMIT ?
+            ORDER BY appointed DESC, created_at, id LIMIT ?
             """
                     .formatted(
                             Brand.RELAY_URL_ATTRIBUTE,
                             Brand.RELAY_CERTIFICATE_ATTRIBUTE,
-                            Brand.RELAY_COMPONENT);
+                            Brand.RELAY_COMPONENT,
+                            Brand.RELAY_LABEL);
 
     private static final String SITES =
             """
@@ -68,6 +70,7 @@ public final class RelayStorePg implements RelayStore {
                 row.text("host_name"),
                 row.bool("online"),
                 row.optionalText("site").orElse(""),
+                row.bool("appointed"),
                 row.text("url"),
                 row.optionalText("certificate").orElse(""),
                 row.optionalText("relayed")

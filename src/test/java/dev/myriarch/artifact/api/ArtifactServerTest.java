@@ -205,7 +205,7 @@ final class ArtifactServerTest {
                 agents,
                 id,
                 kind,
-                new Description(Map.of(), attributes, Map.of(), Map.of(), 0),
+                new Description(Map.of(), attributes, Map.of(Brand.RELAY_LABEL, "*"), Map.of(), 0),
                 "token",
                 NOW);
         return id;
