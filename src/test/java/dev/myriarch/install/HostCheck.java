@@ -6,6 +6,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.SigningAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Runs in scripts/check-hosts: installs a real collector on a new Debian with systemd, next to a
@@ -65,7 +65,6 @@ final class HostCheck implements AutoCloseable {
                                 work.resolve("releases").toString(),
                                 "MYRIARCH_DEV_INSTALL_BUNDLE_DIR",
                                 work.resolve("archives").toString()));
-        Files.writeString(work.resolve("token"), server.enrollmentToken());
         machine = Machine.boot(folder, work);
     }
 
@@ -102,13 +101,7 @@ final class HostCheck implements AutoCloseable {
     private void run() throws IOException {
         String before = machine.files();
 
-        String command = command();
-        long start = System.nanoTime();
-        machine.run(command);
-        awaitWell(OLD);
-        passed(
-                "the command of the server: the host is healthy in its fleet after %d s"
-                        .formatted(Duration.ofNanos(System.nanoTime() - start).toSeconds()));
+        String command = addHost();
 
         require(
                 machine.run(command).contains("nothing to change"),
@@ -116,12 +109,36 @@ final class HostCheck implements AutoCloseable {
         passed("the same command again changes nothing");
 
         declare(NEW);
+        Await.patiently(() -> "a rollout that waits", LONG, () -> !waitingRollout().isEmpty());
+        // Into an empty folder, which is a new host to the installer.
+        machine.run(withOptions(command, "--root /var/tmp/newcomer"));
+        require(
+                machine.run(
+                                "/var/tmp/newcomer/opt/myriarch/collector/current/otelcol-contrib --version")
+                        .contains(OLD),
+                "a new host is ahead of the rollout");
+        passed("a host that comes during a rollout gets the version before it");
+
+        int approved =
+                server.api()
+                        .post(
+                                "/rollouts/" + waitingRollout() + "/actions/approve",
+                                "{\"wave\": 0}");
+        require(approved == 200, "the approval is answered with " + approved);
         awaitWell(NEW);
+        Await.patiently(
+                () -> "the updater ends its work",
+                LONG,
+                () -> machine.run("cat /var/lib/myriarch-updater/*.json").contains("succeeded"));
         require(
                 machine.run("/opt/myriarch/updater/bin/myriarch-updater status")
                         .contains("v" + NEW),
                 "the updater does not know what it installed");
-        passed("the updater, as a service, brings the version that Git asks for");
+        passed(
+                "the updater, as a service, brings the version that Git asks for; the supervisor was away for %d ms"
+                        .formatted(
+                                (supervisorMicros("ActiveEnter") - supervisorMicros("ActiveExit"))
+                                        / 1000));
 
         // Else the updater would bring it back at once.
         declare("");
@@ -167,27 +184,66 @@ final class HostCheck implements AutoCloseable {
         }
     }
 
-    /** What the page “Add host” shows, with the token in its place. The machine has no sudo. */
-    private String command() {
-        String request =
-                """
-                {"variant": "lab", "platforms": ["linux/amd64"],
-                 "attributes": {"site.type": "edge", "site.id": "0042"}}
-                """;
-        Await.until(
-                "the server knows the releases",
+    /** Pastes what a browser has copied from the page “Add a host”, and returns it. */
+    private String addHost() throws IOException {
+        Await.patiently(
+                () -> "the server knows the releases",
                 LONG,
                 () -> server.api().get("/releases").toString().contains(NEW));
-        Await.until(
-                "the server has a command",
-                LONG,
-                () -> server.api().post("/install/commands", request) == 200);
-        Value answer = server.api().answer("/install/commands", request);
-        return ApiClient.text(answer, "commands.0.command")
-                .replaceFirst("^sudo ", "")
-                // The releases here are signed by an authority of this test.
-                .replaceFirst(" <<", " --trusted-root /check/root.json <<")
-                .replace(ApiClient.text(answer, "tokenPlaceholder"), server.enrollmentToken());
+        Path copied = work.resolve("command");
+        Map<String, String> environment =
+                Map.of(
+                        "BASE_URL", server.url().toString(),
+                        "USERNAME", server.username(),
+                        "PASSWORD", server.password(),
+                        "COMMAND_FILE", copied.toString(),
+                        "HOST_NAME", machine.run("uname -n").strip());
+        try (ProcessUnderTest browser =
+                ProcessUnderTest.start(
+                        List.of("node", "e2e/add-host.mjs"), Path.of("web"), environment)) {
+            browser.awaitLine("copied", LONG);
+            // The machine has no sudo, and the releases are signed by an authority of this check.
+            String command =
+                    withOptions(
+                            Files.readString(copied).replaceFirst("^sudo ", ""),
+                            "--trusted-root /check/root.json");
+            Files.writeString(
+                    work.resolve("token"),
+                    command.lines()
+                            .filter(line -> line.startsWith("myre_"))
+                            .findFirst()
+                            .orElseThrow());
+            long start = System.nanoTime();
+            machine.run(command);
+            long installed = System.nanoTime();
+            awaitWell(OLD);
+            passed(
+                    "the command of the page: installed after %d s, healthy with the configuration of its fleet after %d s"
+                            .formatted(
+                                    Duration.ofNanos(installed - start).toSeconds(),
+                                    Duration.ofNanos(System.nanoTime() - start).toSeconds()));
+            require(browser.awaitEnd(LONG) == 0, "the page: " + browser.errors());
+            passed("the page shows the host by its name");
+            return command;
+        }
+    }
+
+    private static String withOptions(String command, String options) {
+        return command.replace(" <<", " " + options + " <<");
+    }
+
+    /** Its id; empty when there is none. */
+    private String waitingRollout() {
+        return ApiClient.text(server.api().get("/rollouts?status=waiting_approval"), "items.0.id");
+    }
+
+    /** When systemd last saw the service do that. */
+    private long supervisorMicros(String event) {
+        return Long.parseLong(
+                machine.run(
+                                "systemctl show --value -p %sTimestampMonotonic otelcol-supervisor"
+                                        .formatted(event))
+                        .strip());
     }
 
     /** From the files of a mirror. */
@@ -203,18 +259,16 @@ final class HostCheck implements AutoCloseable {
 
     /** The collector runs this version with the configuration of its fleet. */
     private void awaitWell(String version) {
-        Await.present(
+        Await.patiently(
                 () -> "a collector that is well with " + version + ", now: " + collector(),
                 LONG,
-                () ->
-                        Optional.of(collector())
-                                .filter(agent ->
-                                        ApiClient.text(agent, "version").equals(version)
-                                                && ApiClient.text(agent, "state").equals("ok")
-                                                && ApiClient.text(agent, "configSync")
-                                                        .equals("in_sync")
-                                                && ApiClient.text(agent, "health")
-                                                        .equals("healthy")));
+                () -> {
+                    Value agent = collector();
+                    return ApiClient.text(agent, "version").equals(version)
+                            && ApiClient.text(agent, "state").equals("ok")
+                            && ApiClient.text(agent, "configSync").equals("in_sync")
+                            && ApiClient.text(agent, "health").equals("healthy");
+                });
     }
 
     private Value collector() {
@@ -239,7 +293,11 @@ final class HostCheck implements AutoCloseable {
                 apiVersion: myriarch.dev/v1alpha1
                 kind: RolloutPolicy
                 metadata: {name: default}
-                spec: {healthWait: 2s, applyTimeout: 120s, onFailure: pause}
+                spec:
+                  healthWait: 2s
+                  applyTimeout: 120s
+                  onFailure: pause
+                  waves: [{name: all, percent: 100, requireApproval: true}]
                 ---
                 apiVersion: myriarch.dev/v1alpha1
                 kind: Blueprint

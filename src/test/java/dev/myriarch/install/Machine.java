@@ -54,8 +54,8 @@ final class Machine implements AutoCloseable {
                                         .map(ProcessHandle::pid)
                                         .findFirst());
         Machine machine = new Machine(boot, init);
-        Await.until(
-                "systemd has started everything",
+        Await.patiently(
+                () -> "systemd has started everything",
                 LIMIT,
                 () ->
                         machine.run("systemctl is-system-running 2>&1 || true")
