@@ -2,6 +2,7 @@
 # Windows host, and connects it to a myriarch server. docs/operate/install-a-host.md explains it; -Help
 # lists the parameters. For Windows PowerShell 5.1 and PowerShell 7. It is one file, so that a policy of
 # App Control can name it by its hash. The steps are those of install-linux.sh.
+[CmdletBinding(PositionalBinding = $false)]
 param(
     [string]$Server = '',
     [string]$TokenFile = '',
@@ -817,7 +818,7 @@ function Start-OwnService([string]$Name, [bool]$Changed) {
         try {
             Restart-Service -Name $Name -Force
         } catch {
-            Stop-Install 'service_failed' "$Name does not start; the event log of the application says why"
+            Stop-Install 'service_failed' "$Name does not start; the supervisor says why in the event log, the updater in $Settings\updater.log"
         }
     }
 }
@@ -907,6 +908,11 @@ function Enable-Services([string]$Token, [bool]$Updater) {
     Start-OwnService 'myriarch-updater' ($Changes -gt 0 -or $before -gt 0)
 }
 
+# .NET does not know the folder in which PowerShell is.
+foreach ($option in @('TokenFile', 'CaFile', 'TrustedRoot', 'Verifier', 'Root')) {
+    $given = Get-Variable -Name $option
+    if ($given.Value -ne '') { $given.Value = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($given.Value) }
+}
 $Deploy = Split-Path -Parent $PSScriptRoot
 $UpdaterSource = Join-Path (Split-Path -Parent $Deploy) 'myriarch-updater'
 if ($Verifier -ne '') { $UpdaterSource = $Verifier }
@@ -927,7 +933,7 @@ $Data = Join-Path $DataHome 'data'
 $Tar = "$env:SystemRoot\System32\tar.exe"
 
 if ($Help) {
-    Get-Content -LiteralPath $PSCommandPath -TotalCount 36
+    Get-Content -LiteralPath $PSCommandPath -TotalCount 37
     exit 0
 }
 try {

@@ -79,6 +79,18 @@ final class InstallServer implements AutoCloseable {
         put(collector(), archive, signer.sign(archive, workflow, tag));
         byte[] supervisor = bytes("#!/bin/sh\nexit 0\n");
         put(supervisor(), supervisor, signer.sign(supervisor, "base-binary-release", VERSION));
+        put(
+                forWindows(supervisor()),
+                supervisor,
+                signer.sign(supervisor, "base-binary-release", VERSION));
+        byte[] other = ReleaseMirror.archive("otelcol-contrib.exe", bytes(program));
+        put(forWindows(collector()), other, signer.sign(other, workflow, tag));
+    }
+
+    /** The same text with the names that the files have for Windows. */
+    static String forWindows(String text) {
+        return text.replaceAll("_linux_\\w+\\.tar", "_windows_amd64.tar")
+                .replaceAll("_linux_\\w+", "_windows_amd64.exe");
     }
 
     private void put(String path, byte[] content, byte[] bundle) {
@@ -198,7 +210,10 @@ final class InstallServer implements AutoCloseable {
                 synchronized (answers) {
                     answer = answers.poll();
                 }
-                (answer == null ? text(plan()) : answer).send(exchange);
+                (answer == null
+                                ? text(body.contains("\"windows\"") ? forWindows(plan()) : plan())
+                                : answer)
+                        .send(exchange);
                 return;
             }
             byte[] content = files.get(path);
