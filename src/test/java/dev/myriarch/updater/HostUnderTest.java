@@ -89,7 +89,8 @@ final class HostUnderTest {
         return ProcessUnderTest.start(
                 command,
                 folder,
-                Map.of("OTLP_GRPC_PORT", freePort(), "OTLP_HTTP_PORT", freePort()));
+                // As in an image, which has no locale.
+                Map.of("LC_ALL", "C", "OTLP_GRPC_PORT", freePort(), "OTLP_HTTP_PORT", freePort()));
     }
 
     private static String freePort() throws IOException {

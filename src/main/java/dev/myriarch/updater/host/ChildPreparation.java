@@ -5,7 +5,9 @@ import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.install.Preparation;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +31,15 @@ public final class ChildPreparation implements Preparation {
     @Override
     public String prepare(PackageOffer offer, Path staging, Identity service, Runnable downloaded)
             throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(command);
         forgetLauncher(builder.environment());
         Process child = builder.start();
         running = Optional.of(child);
+        Thread.ofPlatform().daemon().name("updater-child-log").start(() -> passOnLog(child));
         // The child ends when its input does: it stays open as long as this process lives.
-        try (Writer input = child.outputWriter();
-                BufferedReader output = child.inputReader()) {
+        // UTF-8 whatever the host speaks: every bundle has a dash that ASCII lacks.
+        try (Writer input = child.outputWriter(StandardCharsets.UTF_8);
+                BufferedReader output = child.inputReader(StandardCharsets.UTF_8)) {
             input.write(new PreparationRequest(offer, staging, service).toLine() + "\n");
             input.flush();
             for (String line = output.readLine(); line != null; line = output.readLine()) {
@@ -57,7 +60,17 @@ public final class ChildPreparation implements Preparation {
         } finally {
             running = Optional.empty();
             child.descendants().forEach(ProcessHandle::destroyForcibly);
-            child.destroyForcibly();
+            // By its handle, so that its last lines can still be read.
+            child.toHandle().destroyForcibly();
+        }
+    }
+
+    /** A service of Windows has no standard error that a child could inherit. */
+    private static void passOnLog(Process child) {
+        try (InputStream log = child.getErrorStream()) {
+            log.transferTo(System.err);
+        } catch (IOException ended) {
+            // How it ended is in its output.
         }
     }
 

@@ -48,7 +48,7 @@ public final class PreparationChild {
     }
 
     private static void say(PrintStream out, String line) {
-        out.println(line);
+        out.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8));
         out.flush();
     }
 

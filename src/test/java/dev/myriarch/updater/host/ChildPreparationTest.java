@@ -69,13 +69,14 @@ class ChildPreparationTest {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-Dstdout.encoding=US-ASCII",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Child.class.getName());
     }
 
     private static PackageOffer offer(String version) {
-        return new PackageOffer(version, "http://a/b", Map.of("A", new Secret("b c")), "", "{}");
+        return new PackageOffer(version, "http://a/b", Map.of("A", new Secret("b — c")), "", "{}");
     }
 
     @Test
@@ -85,7 +86,7 @@ class ChildPreparationTest {
         String answer =
                 preparation.prepare(
                         offer("v1.1.0"), folder.resolve("new"), SERVICE, downloaded::countDown);
-        assertThat(answer).isEqualTo("b c new otel {REGION=eu}");
+        assertThat(answer).isEqualTo("b — c new otel {REGION=eu}");
         assertThat(downloaded.getCount()).isZero();
         assertThatThrownBy(() -> preparation.prepare(offer("vBad"), folder, SERVICE, () -> {}))
                 .isInstanceOf(IOException.class)
