@@ -1,0 +1,172 @@
+package dev.myriarch.updater;
+
+import com.google.protobuf.ByteString;
+import com.sun.net.httpserver.HttpExchange;
+import dev.myriarch.base.Brand;
+import dev.myriarch.base.Sha256;
+import dev.myriarch.http.HttpLimits;
+import dev.myriarch.http.TestServer;
+import dev.myriarch.http.TlsFiles;
+import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.opamp.proto.ComponentHealth;
+import dev.myriarch.opamp.proto.DownloadableFile;
+import dev.myriarch.opamp.proto.PackageAvailable;
+import dev.myriarch.opamp.proto.PackagesAvailable;
+import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.Await;
+import dev.myriarch.testing.SigningAuthority;
+import dev.myriarch.websocket.WebSocket;
+import dev.myriarch.websocket.WebSocketHandler;
+import dev.myriarch.websocket.WebSocketOptions;
+import dev.myriarch.websocket.WebSocketUpgrade;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+
+/**
+ * What one updater sees of a server, over TLS. It is a fake, because a real server offers nothing
+ * to an updater without a real supervisor beside it.
+ */
+final class OfferingServer implements WebSocketHandler, AutoCloseable {
+    private static final Duration LONG = Duration.ofMinutes(5);
+    private static final Set<String> ENDS = Set.of("succeeded", "failed", "rolled_back");
+
+    private final SigningAuthority signer = new SigningAuthority();
+    private final List<AgentToServer> heard = new CopyOnWriteArrayList<>();
+    private final List<WebSocket> sockets = new CopyOnWriteArrayList<>();
+    private final TestServer server;
+    private volatile byte[] archive = new byte[0];
+    final Path caFile;
+    final Path trustedRoot;
+
+    OfferingServer(Path folder) throws IOException {
+        TlsFiles files = TlsFiles.in(folder);
+        caFile = files.authorityFile();
+        trustedRoot = signer.writeRoot(folder.resolve("root.json"));
+        server = TestServer.start(HttpLimits.defaults(), files.identity(), this::answer);
+    }
+
+    String endpoint() {
+        return server.webSocketUri("/v1/opamp").toString();
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        if (exchange.getRequestURI().getPath().equals("/v1/opamp")) {
+            WebSocketUpgrade.accept(exchange, WebSocketOptions.defaults(), this);
+            return;
+        }
+        try (exchange) {
+            exchange.sendResponseHeaders(200, archive.length);
+            exchange.getResponseBody().write(archive);
+        }
+    }
+
+    /** The next such message; those before it are forgotten. */
+    AgentToServer await(String what, Predicate<AgentToServer> wanted) {
+        return Await.present(
+                what,
+                LONG,
+                () ->
+                        heard.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(heard.removeFirst()).filter(wanted));
+    }
+
+    void askForHeartbeats(int seconds) {
+        ServerToAgent.Builder message = ServerToAgent.newBuilder();
+        message.getConnectionSettingsBuilder()
+                .getOpampBuilder()
+                .setHeartbeatIntervalSeconds(seconds);
+        send(message.build());
+    }
+
+    /** Signs and offers an archive, and returns what the updater says when the attempt is over. */
+    ComponentHealth offer(String version, byte[] content) {
+        archive = content;
+        ByteString hash = ByteString.copyFrom(HexFormat.of().parseHex(Sha256.hex(content)));
+        DownloadableFile file =
+                DownloadableFile.newBuilder()
+                        .setDownloadUrl(server.uri("/api/v1/artifacts/1.tar.gz").toString())
+                        .setContentHash(hash)
+                        .setSignature(ByteString.copyFrom(signer.sign(content, version)))
+                        .build();
+        PackageAvailable offered =
+                PackageAvailable.newBuilder()
+                        .setVersion("v" + version)
+                        .setHash(hash)
+                        .setFile(file)
+                        .build();
+        send(
+                ServerToAgent.newBuilder()
+                        .setPackagesAvailable(
+                                PackagesAvailable.newBuilder()
+                                        .setAllPackagesHash(hash)
+                                        .putPackages("", offered))
+                        .build());
+        return attempt(
+                await(
+                        "the end of the update to " + version,
+                        message -> isOver(attempt(message), version)));
+    }
+
+    private static boolean isOver(ComponentHealth attempt, String version) {
+        return ENDS.contains(attempt.getStatus())
+                && part(attempt, "version").getStatus().equals("v" + version);
+    }
+
+    private static ComponentHealth attempt(AgentToServer message) {
+        return part(message.getHealth(), Brand.UPDATE_COMPONENT);
+    }
+
+    private static ComponentHealth part(ComponentHealth whole, String name) {
+        return whole.getComponentHealthMapOrDefault(name, ComponentHealth.getDefaultInstance());
+    }
+
+    private void send(ServerToAgent message) {
+        try {
+            sockets.getLast()
+                    .send(
+                            ByteString.copyFrom(new byte[1])
+                                    .concat(message.toByteString())
+                                    .toByteArray());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void opened(WebSocket socket) {
+        sockets.add(socket);
+    }
+
+    @Override
+    public void binary(byte[] bytes) {
+        try {
+            AgentToServer message = AgentToServer.parser().parseFrom(bytes, 1, bytes.length - 1);
+            heard.add(message);
+            if (!message.hasAgentDisconnect()) {
+                send(ServerToAgent.newBuilder().setInstanceUid(message.getInstanceUid()).build());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void text(String message) {}
+
+    @Override
+    public void closed(CloseCause cause) {}
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}
