@@ -32,9 +32,10 @@ public final class MyriarchUpdater {
     private MyriarchUpdater() {}
 
     public static void main(String[] args) {
-        // One line for each message; the service manager adds the time.
-        System.setProperty("jdk.system.logger.format", "%4$s %5$s%6$s%n");
-        System.setProperty("java.util.logging.SimpleFormatter.format", "%4$s %5$s%6$s%n");
+        // One line for each message; systemd adds the time, and Windows does not.
+        String format = (Platform.IS_WINDOWS ? "%1$tFT%1$tT%1$tz " : "") + "%4$s %5$s%6$s%n";
+        System.setProperty("jdk.system.logger.format", format);
+        System.setProperty("java.util.logging.SimpleFormatter.format", format);
         Ending ending = new Ending(LONGEST_STOP);
         if (Platform.IS_WINDOWS && isService(args) && isServed(Path.of(args[2]))) {
             ending.exit(0);
@@ -58,7 +59,12 @@ public final class MyriarchUpdater {
     /** False when this is no service of Windows, but a program that somebody started. */
     private static boolean isServed(Path settings) {
         try {
-            return WindowsService.run("myriarch-updater", onStop -> serve(settings, onStop));
+            return WindowsService.run(
+                    "myriarch-updater",
+                    onStop -> {
+                        System.setErr(ServiceLog.beside(settings));
+                        return serve(settings, onStop);
+                    });
         } catch (IOException unusable) {
             System.err.println("myriarch-updater: " + unusable.getMessage());
             return false;

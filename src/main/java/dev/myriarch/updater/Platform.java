@@ -4,12 +4,22 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The machine and the program that runs on it. */
 final class Platform {
     static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
     private Platform() {}
+
+    /** Where the installers write the settings. */
+    static Path settingsFile() {
+        if (!IS_WINDOWS) {
+            return Path.of("/etc/myriarch/updater.yaml");
+        }
+        String data = Objects.requireNonNullElse(System.getenv("ProgramData"), "C:\\ProgramData");
+        return Path.of(data, "Myriarch", "settings", "updater.yaml");
+    }
 
     /** Starts this program again, with other arguments. */
     static List<String> ownCommand(List<String> arguments) {

@@ -3,8 +3,6 @@ package dev.myriarch.updater;
 import dev.myriarch.config.ProgramSettings;
 import dev.myriarch.updater.settings.UpdaterSettings;
 import java.nio.file.Path;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The file of settings, which every command takes. */
@@ -14,12 +12,11 @@ final class SettingsOption {
             paramLabel = "FILE",
             description =
                     "Settings, by default ${DEFAULT-VALUE}; MYRIARCH_UPDATER_ variables override"
-                            + " them.",
-            defaultValue = "/etc/myriarch/updater.yaml")
-    private @Nullable Path file;
+                            + " them.")
+    private Path file = Platform.settingsFile();
 
     Path file() {
-        return Objects.requireNonNull(file);
+        return file;
     }
 
     /**

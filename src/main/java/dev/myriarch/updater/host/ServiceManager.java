@@ -19,8 +19,6 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
     /** {@code STATE : 4 RUNNING}: the second line with a number and a name. */
     private static final Pattern NUMBER = Pattern.compile(":\\s+([0-9]+)\\s+[A-Z_]+");
 
-    private static final Pattern ACCOUNT = Pattern.compile("SERVICE_START_NAME\\s*:\\s*(\\S.*)");
-
     private final String name;
     private final Duration limit;
 
@@ -32,23 +30,19 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
         this.limit = limit;
     }
 
+    /**
+     * The account is the one that the installer gives it. Nothing is run as that account here, so
+     * all that counts is that it is not taken for the updater's own.
+     */
     @Override
     public Optional<Identity> find() throws IOException {
-        HostCommand.Result result = call("qc");
-        if (result.exitCode() != 0) {
-            return Optional.empty();
-        }
-        Matcher account = ACCOUNT.matcher(result.output());
-        return Optional.of(
-                new Identity(account.find() ? account.group(1).strip() : "", Optional.empty()));
+        return state(call("query").output())
+                .map(_ -> new Identity("NT SERVICE\\" + name, Optional.empty()));
     }
 
     @Override
     public void stop() throws IOException {
-        if (state() != STOPPED) {
-            call("stop");
-            await(STOPPED);
-        }
+        await(STOPPED);
     }
 
     @Override
@@ -66,7 +60,14 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
 
     private void await(int wanted) throws IOException {
         long end = System.nanoTime() + limit.toNanos();
-        while (state() != wanted) {
+        for (int state = state(); state != wanted; state = state()) {
+            if (state == STOPPED) {
+                throw new IOException("the service %s ended right after its start".formatted(name));
+            }
+            if (state == RUNNING) {
+                // Not before: a service that is still starting refuses it.
+                call("stop");
+            }
             if (System.nanoTime() > end) {
                 throw new IOException(
                         "the service %s did not %s within %d s"
