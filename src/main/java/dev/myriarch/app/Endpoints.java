@@ -80,6 +80,11 @@ final class Endpoints {
             mountExactly(listener, "/metrics", PlainHandlers.metrics(core.metrics()), ui);
         }
         mountExactly(listener, "/licenses", PlainHandlers.licences(), ui);
+        mountExactly(
+                listener,
+                "/.well-known/security.txt",
+                PlainHandlers.securityContact(Version.repository(), core.clock()),
+                ui);
         mountExactly(listener, "/openapi.yaml", PlainHandlers.contract(), ui);
         mountExactly(
                 listener,

@@ -38,6 +38,11 @@ final class MigrateCommand implements Callable<Integer> {
     @Option(names = "--check", description = "Changes nothing and says what would be done.")
     private boolean check;
 
+    @Option(
+            names = "--dry-run",
+            description = "As --check, but pending migrations are no reason to fail.")
+    private boolean dryRun;
+
     @Spec private @Nullable CommandSpec spec;
 
     @Override
@@ -46,7 +51,7 @@ final class MigrateCommand implements Callable<Integer> {
         Migrations migrations = new Migrations(url, InstantSource.system());
         try {
             ProductionServer.requireSessions(url);
-            return check ? check(migrations) : migrate(migrations);
+            return check || dryRun ? check(migrations) : migrate(migrations);
         } catch (SchemaException e) {
             if (e.isIncompatible()) {
                 err().println("myriarchd: " + e.getMessage());
@@ -76,7 +81,8 @@ final class MigrateCommand implements Callable<Integer> {
         return switch (SchemaDecision.decide(state, migrations.level(), true)) {
             case SchemaDecision.Start _ -> report(state, migrations, "current", 0);
             case SchemaDecision.StartOnNewer _ -> report(state, migrations, "newer", 0);
-            case SchemaDecision.Migrate _ -> report(state, migrations, "pending", PENDING);
+            case SchemaDecision.Migrate _ ->
+                    report(state, migrations, "pending", check ? PENDING : 0);
             case SchemaDecision.RefuseIncompatible(String message) -> {
                 int code = report(state, migrations, "incompatible", INCOMPATIBLE);
                 err().println("myriarchd: " + message);

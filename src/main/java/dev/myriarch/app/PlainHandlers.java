@@ -9,6 +9,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,6 +22,7 @@ import java.util.function.Supplier;
 /** The small pages beside the API: probes, metrics, licences, the contract. Thread-safe. */
 final class PlainHandlers {
     private static final String TEXT = "text/plain; charset=utf-8";
+    private static final Duration CONTACT_LASTS = Duration.ofDays(30);
 
     private static final byte[] BUSY =
             "too many answers wait to be read; try again\n".getBytes(StandardCharsets.UTF_8);
@@ -81,6 +86,30 @@ final class PlainHandlers {
                 resource("META-INF/licenses/LICENSE")
                         + "\n\n"
                         + resource("META-INF/licenses/THIRD_PARTY_NOTICES"));
+    }
+
+    /**
+     * {@code /.well-known/security.txt} (RFC 9116): where flaws of the program are reported. A
+     * local build knows no such place, and has no such page.
+     *
+     * @param repository the one that the build names
+     */
+    static HttpHandler securityContact(String repository, InstantSource clock) {
+        if (!repository.startsWith("https://")) {
+            return notFound();
+        }
+        return exchange -> {
+            Instant expires = clock.instant().truncatedTo(ChronoUnit.DAYS).plus(CONTACT_LASTS);
+            String text =
+                    """
+                    # For flaws of the program myriarch. Its makers do not run this server.
+                    Contact: %1$s/security/advisories/new
+                    Policy: %1$s/security/policy
+                    Expires: %2$s
+                    """
+                            .formatted(repository, expires);
+            answer(exchange, 200, TEXT, text);
+        };
     }
 
     /** {@code /openapi.yaml}: the contract of the API. */

@@ -61,6 +61,7 @@ class MigrateCommandPgTest {
 
     @Test
     void emptyDatabaseIsPendingThenMigratedThenCurrent() {
+        assertThat(migrate("--dry-run").code()).isZero();
         CommandRun pending = migrate("--check");
         assertThat(pending.code()).isEqualTo(3);
         assertThat(pending.out())
@@ -97,6 +98,7 @@ class MigrateCommandPgTest {
         assertThat(migrate().code()).isZero();
 
         execute("UPDATE schema_compat SET min_binary_schema = %d".formatted(level + 1));
+        assertThat(migrate("--dry-run").code()).isEqualTo(4);
         CommandRun check = migrate("--check");
         assertThat(check.code()).isEqualTo(4);
         assertThat(check.out()).contains("status: incompatible");

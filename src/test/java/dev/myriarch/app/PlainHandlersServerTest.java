@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.time.InstantSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +38,26 @@ class PlainHandlersServerTest {
             assertThat(answer.headers().firstValue("Allow").isPresent()).isEqualTo(status == 405);
             assertThat(answer.body().equals("ok\n"))
                     .isEqualTo(status == 200 && method.equals("GET"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://git.example/a/b, 200, Contact: https://git.example/a/b/security/advisories/new",
+        "https://git.example/a/b, 200, Expires: 2027-01-31T00:00:00Z",
+        "local, 404, not found"
+    })
+    void flawsAreReportedToTheRepositoryThatTheBuildNames(
+            String repository, int status, String line) throws Exception {
+        InstantSource clock = InstantSource.fixed(Instant.parse("2027-01-01T10:11:12Z"));
+        try (TestServer server =
+                        TestServer.start(
+                                HttpLimits.defaults(),
+                                PlainHandlers.securityContact(repository, clock));
+                HttpClient client = HttpClient.newHttpClient()) {
+            HttpResponse<String> answer = send(client, server, "GET", "/.well-known/security.txt");
+            assertThat(answer.statusCode()).isEqualTo(status);
+            assertThat(answer.body().lines()).contains(line);
         }
     }
 
