@@ -74,6 +74,17 @@ commit_time() {
   echo "${SOURCE_DATE_EPOCH:-$(git -C "$root" log -1 --format=%ct 2>/dev/null || echo 1767225600)}"
 }
 
+# The same time as ISO 8601, with the date of GNU or BSD.
+commit_date() {
+  date -u -d "@$(commit_time)" +%Y-%m-%dT%H:%M:%SZ 2>/dev/null || date -u -r "$(commit_time)" +%Y-%m-%dT%H:%M:%SZ
+}
+
+# Prints a tar file of path $2 in folder $1 that says nothing of who made it, or when. Needs GNU tar.
+pack() {
+  "$(command -v gtar || echo tar)" -C "$1" --sort=name --mtime="@$(commit_time)" --owner=0 --group=0 --numeric-owner \
+    --format=ustar --mode=u=rwX,go=rX -c "$2"
+}
+
 # The processor of this machine as Go and containers call it.
 platform_machine() {
   case "$(uname -m)" in x86_64 | amd64) echo amd64 ;; aarch64 | arm64) echo arm64 ;; *) uname -m ;; esac
