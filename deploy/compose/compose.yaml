@@ -24,7 +24,7 @@ services:
     healthcheck:
       test: [CMD, /usr/local/bin/myriarchd, healthcheck]
       interval: 10s
-      timeout: 10s
+      timeout: 30s # longer than that of the check, which then says what is wrong
       retries: 3
       start_period: 60s
     read_only: true

@@ -26,6 +26,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
@@ -90,6 +92,19 @@ final class HealthCheck {
                         .connectTimeout(timeout);
         if (caFile.isPresent()) {
             client.sslContext(trusting(caFile.get()));
+        } else if (base.getScheme().equals("http")) {
+            client.sslContext(trustingNobody()).sslParameters(new SSLParameters());
+        }
+    }
+
+    /** The usual context reads all authorities of the system, which costs more than the check. */
+    private static SSLContext trustingNobody() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[0], null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has TLS", e);
         }
     }
 
@@ -119,8 +134,9 @@ final class HealthCheck {
 
     Result run() {
         List<String> passed = new ArrayList<>();
-        long deadline = System.nanoTime() + timeout.toNanos();
         HttpClient http = client.build();
+        // Only now: in a container with little CPU, our own start is no fault of the server.
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             passed.add(readiness(http, deadline));
             passed.add(opamp(http, deadline));
