@@ -10,20 +10,25 @@ token: {secret: "", key: token}
 # ConfigMap with the authorities of the server; not needed for those that everybody knows.
 ca: {configMap: "", key: ca.crt}
 
+# Refuses to begin while that Secret or ConfigMap is missing.
+preflight: {enabled: true}
+
 # What fleets are selected by, besides the names of pod, namespace and node.
 attributes:
   site.type: kubernetes
 #  site.id: "0042"
 #  deployment.environment.name: production
 
-# Unchanged images of the OpenTelemetry project.
+# Unchanged images of the OpenTelemetry project. A digest wins over the tag, which still has to tell the version.
 collector:
   repository: ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-contrib
   tag: 0.149.0
+  digest: ""
   binary: otelcol-contrib
 supervisor:
   repository: ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-opampsupervisor
   tag: 0.149.0
+  digest: ""
 imagePullSecrets: []
 
 # Lets rollouts of myriarch change the collector's version inside of the pod. Without it the tag above is the version.
@@ -31,6 +36,7 @@ updater:
   enabled: false
   repository: ""
   tag: ""
+  digest: ""
 
 # Of a gateway.
 replicaCount: 2
@@ -38,11 +44,15 @@ ports:
   - {name: otlp-grpc, port: 4317}
   - {name: otlp-http, port: 4318}
 
-# For what configurations read with ${env:NAME}.
+# Lets collectors read pods, namespaces, nodes and replica sets of the whole cluster, as k8s_attributes does.
+clusterRole: {enabled: false}
+
+# For what configurations read with ${env:NAME}, besides POD_IP.
 env: []
 envFrom: []
 
-# The identity of a collector is kept here. A gateway has a volume for each pod, a node a folder of its own.
+# The identity of a collector is kept here. A gateway has a volume for each pod, a node a folder below hostPath;
+# without one, each new pod on a node is a new collector.
 storage:
   size: 1Gi
   className: ""
@@ -59,5 +69,5 @@ podLabels: {}
 nodeSelector: {}
 tolerations: []
 affinity: {}
-# Empty: 10001 for a gateway, root without rights for a node, where logs belong to root. On OpenShift, null for a gateway.
+# Empty: 10001, or root without rights where folders of the node are used, which belong to root. On OpenShift: null.
 runAsUser: ""

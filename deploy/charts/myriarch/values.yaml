@@ -37,6 +37,10 @@ enrollmentTokens: []
 # it everybody behind the proxy is one client to the limits and in the audit log.
 trustedProxies: []
 
+# Before an installation, upgrade or rollback changes anything: the Secrets exist, and a pod with the new image takes
+# the settings and can work with the database.
+preflight: {enabled: true}
+
 service:
   type: ClusterIP
   port: 80

@@ -44,6 +44,9 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- if ne (hasKey .Values.files "server.tls.certFile") (hasKey .Values.files "server.tls.keyFile") }}
 {{- fail "files: server.tls.certFile and server.tls.keyFile belong together" }}
 {{- end }}
+{{- if and .Values.httpRoute.enabled (not .Values.httpRoute.parentRefs) }}
+{{- fail "httpRoute.parentRefs: name the Gateway, such as [{name: public, namespace: gateways}]" }}
+{{- end }}
 {{- $front := or .Values.ingress.enabled .Values.httpRoute.enabled .Values.route.enabled }}
 {{- if and (not .Values.trustedProxies) (or $front (not (hasKey .Values.files "server.tls.certFile"))) }}
 {{- fail "trustedProxies: name the networks of what is in front of the server, such as [10.0.0.0/8]; without it everybody is one client to the limits and in the audit log" }}
@@ -56,6 +59,23 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- range $setting, $source := .Values.files }}
 {{- if eq (hasKey $source "secret") (hasKey $source "configMap") }}
 {{- fail (printf "files.%s: name either a secret or a configMap" $setting) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+Refuses a Secret or ConfigMap that lacks its key: pods would wait for it without a word. Takes the root and
+{secret or configMap, key}. "helm template" sees no cluster, and so no account "default".
+*/}}
+{{- define "myriarch.exists" -}}
+{{- $namespace := (first .).Release.Namespace }}
+{{- $source := last . }}
+{{- if lookup "v1" "ServiceAccount" $namespace "default" }}
+{{- $kind := hasKey $source "secret" | ternary "Secret" "ConfigMap" }}
+{{- $name := $source.secret | default $source.configMap }}
+{{- $found := lookup "v1" $kind $namespace $name }}
+{{- if not (or (dig "data" $source.key "" $found) (dig "binaryData" $source.key "" $found)) }}
+{{- fail (printf "the namespace %s has no %s %s with the key %s; create it first, or set preflight.enabled=false if it comes later" $namespace $kind $name $source.key) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -19,34 +19,24 @@ spec:
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       serviceAccountName: {{ include "myriarch.name" . }}
-      automountServiceAccountToken: false
-      enableServiceLinks: false
       terminationGracePeriodSeconds: {{ add .Values.preStopSleepSeconds .Values.shutdownSeconds 5 }}
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        seccompProfile: {type: RuntimeDefault}
-        {{- range $key, $value := .Values.podSecurityContext }}
-        {{- if not (kindIs "invalid" $value) }}
-        {{ $key }}: {{ int64 $value }}
-        {{- end }}
-        {{- end }}
+      {{- include "myriarch.pod" . | nindent 6 }}
       containers:
         - name: myriarch
-          image: {{ include "myriarch.image" . | quote }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- include "myriarch.container" . | nindent 10 }}
           args: [serve, --config=/etc/myriarch/config/myriarch.yaml]
           {{- with .Values.javaOptions }}
           env:
-            - {name: JAVA_TOOL_OPTIONS, value: {{ . | quote }}}
+            # JAVA_TOOL_OPTIONS would lose against the options of the launcher.
+            - {name: _JAVA_OPTIONS, value: {{ . | quote }}}
           {{- end }}
           ports:
             - {name: http, containerPort: 8080}
             - {name: metrics, containerPort: 9090}
+          {{- with .Values.preStopSleepSeconds }}
           lifecycle:
-            preStop: {sleep: {seconds: {{ .Values.preStopSleepSeconds }}}}
+            preStop: {sleep: {seconds: {{ . }}}}
+          {{- end }}
           # A start may wait for migrations that another replica makes.
           startupProbe:
             httpGet: {path: /healthz, port: http, scheme: {{ include "myriarch.scheme" . }}}
@@ -61,10 +51,6 @@ spec:
             httpGet: {path: /readyz, port: http, scheme: {{ include "myriarch.scheme" . }}}
             periodSeconds: 5
             timeoutSeconds: 5
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           resources: {{- toYaml .Values.resources | nindent 12 }}
           volumeMounts:
             - {name: config, mountPath: /etc/myriarch/config, readOnly: true}
@@ -74,20 +60,7 @@ spec:
       volumes:
         - name: config
           configMap: {name: {{ include "myriarch.name" . }}}
-        - name: files
-          projected:
-            defaultMode: 0440
-            sources:
-              {{- range $setting, $source := .Values.files }}
-              {{- if $source.secret }}
-              - secret: {name: {{ $source.secret }}, items: [{key: {{ $source.key | quote }}, path: {{ $setting }}}]}
-              {{- else }}
-              - configMap: {name: {{ $source.configMap }}, items: [{key: {{ $source.key | quote }}, path: {{ $setting }}}]}
-              {{- end }}
-              {{- end }}
-              {{- range .Values.enrollmentTokens }}
-              - secret: {name: {{ .secret }}, items: [{key: {{ .key | quote }}, path: {{ printf "enrollment.%s" .name }}}]}
-              {{- end }}
+        {{- include "myriarch.files" . | nindent 8 }}
         - name: cache
           emptyDir: {sizeLimit: {{ .Values.cacheSize }}}
         - name: tmp
@@ -100,12 +73,6 @@ spec:
           labelSelector:
             matchLabels: {{- include "myriarch.selector" $ | nindent 14 }}
         {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations: {{- toYaml . | nindent 8 }}
-      {{- end }}
       {{- with .Values.affinity }}
       affinity: {{- toYaml . | nindent 8 }}
       {{- end }}

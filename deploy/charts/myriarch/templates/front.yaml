@@ -31,7 +31,7 @@ metadata:
   name: {{ include "myriarch.name" . }}
   labels: {{- include "myriarch.labels" . | nindent 4 }}
 spec:
-  parentRefs: {{- toYaml (required "httpRoute.parentRefs: name the Gateway, such as [{name: public, namespace: gateways}]" .Values.httpRoute.parentRefs) | nindent 4 }}
+  parentRefs: {{- toYaml .Values.httpRoute.parentRefs | nindent 4 }}
   hostnames: [{{ include "myriarch.host" . }}]
   rules:
     - matches: [{path: {type: PathPrefix, value: /}}]

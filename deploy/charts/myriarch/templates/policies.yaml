@@ -11,14 +11,18 @@ spec:
   ingress:
     - ports: [{port: http}]
       {{- with .Values.networkPolicy.from }}
-      from: {{- toYaml . | nindent 8 }}
+      from:
+        {{- toYaml . | nindent 8 }}
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: myriarch-healthcheck, app.kubernetes.io/instance: {{ $.Release.Name }}}
       {{- end }}
     - ports: [{port: metrics}]
       {{- with .Values.networkPolicy.metricsFrom }}
       from: {{- toYaml . | nindent 8 }}
       {{- end }}
   egress:
-    - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+    # The name servers of OpenShift listen at 5353.
+    - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]
     - ports:
         {{- range .Values.networkPolicy.egressPorts }}
         - {port: {{ . }}}

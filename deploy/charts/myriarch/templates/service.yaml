@@ -11,9 +11,17 @@ spec:
   selector: {{- include "myriarch.selector" . | nindent 4 }}
   ports:
     - {name: http, port: {{ .Values.service.port }}, targetPort: http}
-    {{- if eq .Values.service.type "ClusterIP" }}
+---
+# Of its own, so that a load balancer never publishes it.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "myriarch.name" . }}-metrics
+  labels: {{- include "myriarch.labels" . | nindent 4 }}
+spec:
+  selector: {{- include "myriarch.selector" . | nindent 4 }}
+  ports:
     - {name: metrics, port: 9090, targetPort: metrics}
-    {{- end }}
 ---
 apiVersion: v1
 kind: ServiceAccount

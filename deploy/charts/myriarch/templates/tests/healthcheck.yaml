@@ -7,24 +7,22 @@ metadata:
     app.kubernetes.io/instance: {{ .Release.Name }}
   annotations:
     helm.sh/hook: test
+    helm.sh/hook-output-log-policy: hook-failed
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   restartPolicy: Never
-  automountServiceAccountToken: false
-  {{- with .Values.imagePullSecrets }}
-  imagePullSecrets: {{- toYaml . | nindent 4 }}
-  {{- end }}
-  securityContext:
-    runAsNonRoot: true
-    seccompProfile: {type: RuntimeDefault}
+  {{- include "myriarch.pod" . | nindent 2 }}
   containers:
     - name: healthcheck
-      image: {{ include "myriarch.image" . | quote }}
-      # By the public address where the server ends TLS itself: its certificate has that name.
-      args:
-        - healthcheck
-        - --url={{ eq (include "myriarch.scheme" .) "HTTPS" | ternary .Values.publicUrl (printf "http://%s:%v" (include "myriarch.name" .) .Values.service.port) }}
-      securityContext:
-        allowPrivilegeEscalation: false
-        readOnlyRootFilesystem: true
-        capabilities: {drop: [ALL]}
+      {{- include "myriarch.container" . | nindent 6 }}
+      {{- include "myriarch.commandResources" . | nindent 6 }}
+      {{- if eq (include "myriarch.scheme" .) "HTTP" }}
+      args: [healthcheck, --timeout=1m, "--url=http://{{ include "myriarch.name" . }}:{{ .Values.service.port }}"]
+      {{- else }}
+      # The certificate has the public name, and is trusted whoever issued it.
+      args: [healthcheck, --timeout=1m, "--url={{ .Values.publicUrl }}", --ca-file=/etc/myriarch/files/server.tls.certFile]
+      volumeMounts:
+        - {name: files, mountPath: /etc/myriarch/files, readOnly: true}
+  volumes:
+    {{- include "myriarch.files" (dict "Values" (dict "files" (pick .Values.files "server.tls.certFile"))) | nindent 4 }}
+      {{- end }}
