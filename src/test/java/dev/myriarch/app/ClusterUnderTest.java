@@ -47,6 +47,7 @@ final class ClusterUnderTest implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
     private String interval = "1s";
     private List<String> java = SMALL;
+    private String build = System.getProperty("java.class.path");
 
     /** One replica, with the name that it has in the list of replicas. */
     record Replica(String id, ProcessUnderTest process, URI url, URI metrics) {
@@ -111,10 +112,20 @@ final class ClusterUnderTest implements AutoCloseable {
             String program,
             Map<String, String> environment,
             List<String> arguments) {
+        return launch(
+                System.getProperty("java.class.path"), options, program, environment, arguments);
+    }
+
+    private static ProcessUnderTest launch(
+            String classPath,
+            List<String> options,
+            String program,
+            Map<String, String> environment,
+            List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), program));
+        command.addAll(List.of("-cp", classPath, program));
         command.addAll(arguments);
         return ProcessUnderTest.start(command, Path.of("").toAbsolutePath(), environment);
     }
@@ -122,6 +133,11 @@ final class ClusterUnderTest implements AutoCloseable {
     /** Replicas that start from now on run with these options of Java. */
     void runWith(List<String> options) {
         java = List.copyOf(options);
+    }
+
+    /** Replicas that start from now on are of the build with this class path. */
+    void runFrom(String classPath) {
+        build = classPath;
     }
 
     Replica start(String id) {
@@ -140,6 +156,7 @@ final class ClusterUnderTest implements AutoCloseable {
         all.put("MYRIARCH_HA_REPLICA_ID", id);
         ProcessUnderTest process =
                 launch(
+                        build,
                         java,
                         "dev.myriarch.app.Myriarchd",
                         all,
