@@ -67,6 +67,11 @@ jobs:
           ACTOR: ${{ github.actor }}
         run: |
           version=${GITHUB_REF_NAME#v}
+          # Registries take no capitals, which the name of an owner may have.
+          MYRIARCH_IMAGES=${MYRIARCH_IMAGES,,}
+          sign() {
+            cosign sign --yes "$1@sha256:$(skopeo inspect --raw "docker://$1:$version" | sha256sum | cut -c-64)"
+          }
           skopeo login ghcr.io --username "$ACTOR" --password-stdin <<<"$TOKEN"
           docker login ghcr.io --username "$ACTOR" --password-stdin <<<"$TOKEN"
           helm registry login ghcr.io --username "$ACTOR" --password-stdin <<<"$TOKEN"
@@ -78,10 +83,11 @@ jobs:
               platforms+=("$MYRIARCH_IMAGES/$name:$version-$machine")
             done
             docker buildx imagetools create --tag "$MYRIARCH_IMAGES/$name:$version" "${platforms[@]}"
-            cosign sign --yes "$MYRIARCH_IMAGES/$name:$version"
+            sign "$MYRIARCH_IMAGES/$name"
           done
           for chart in dist/*.tgz; do
             helm push "$chart" "oci://$MYRIARCH_IMAGES/charts"
+            sign "$MYRIARCH_IMAGES/charts/$(basename "$chart" "-$version.tgz")"
           done
       - name: Publish
         env:
