@@ -1,0 +1,94 @@
+# A Kubernetes of one node: etcd, API server, controllers, scheduler, kubelet, kube-proxy and containerd are real.
+# dnsmasq stands in for the names of services, and nothing enforces network policies.
+
+export KUBECONFIG=$work/kubeconfig
+
+start_control_plane() {
+  openssl genrsa -out accounts.key 2048
+  echo 'secret,admin,1,"system:masters"' >tokens.csv
+  cat >"$KUBECONFIG" <<END
+clusters: [{name: check, cluster: {server: "https://$address:6443", insecure-skip-tls-verify: true}}]
+users: [{name: admin, user: {token: secret}}]
+contexts: [{name: check, context: {cluster: check, user: admin}}]
+current-context: check
+END
+  chmod 600 "$KUBECONFIG"
+  daemon etcd --data-dir /run/etcd
+  daemon kube-apiserver --etcd-servers=http://127.0.0.1:2379 --advertise-address=$address --cert-dir=certificates \
+    --service-account-issuer=https://localhost --service-account-{,signing-}key-file=accounts.key \
+    --service-cluster-ip-range=10.96.0.0/24 --authorization-mode=RBAC --token-auth-file=tokens.csv
+  await "the API server is ready" curl -fsSk https://$address:6443/readyz
+  daemon kube-controller-manager --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 \
+    --service-account-private-key-file=accounts.key --root-ca-file=certificates/apiserver.crt
+  daemon kube-scheduler --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0
+}
+
+images() { ctr -n k8s.io images "$@"; }
+
+start_node() {
+  mkdir cni
+  cat >cni/pods.conflist <<END
+{"cniVersion": "0.4.0", "name": "pods", "plugins": [{"type": "ptp",
+  "ipam": {"type": "host-local", "subnet": "10.244.0.0/24", "routes": [{"dst": "0.0.0.0/0"}]}}]}
+END
+  cat >containerd.toml <<END
+version = 2
+root = "$work/containerd"
+[plugins."io.containerd.grpc.v1.cri"]
+sandbox_image = "localhost/pause:1"
+restrict_oom_score_adj = true
+cni = {bin_dir = "/usr/lib/cni", conf_dir = "$work/cni"}
+END
+  cat >kubelet.yaml <<END
+apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
+authorization: {mode: AlwaysAllow}
+clusterDNS: [$address]
+clusterDomain: cluster.local
+failSwapOn: false
+failCgroupV1: false
+evictionHard: {memory.available: 1Mi}
+imageGCHighThresholdPercent: 100
+# It goes on when it may not raise its own limits.
+featureGates: {KubeletInUserNamespace: true}
+END
+  daemon containerd --config containerd.toml
+  await "containerd answers" ctr version
+  pause_image localhost/pause:1 | images import - >/dev/null
+  daemon kubelet --kubeconfig="$KUBECONFIG" --config=kubelet.yaml --root-dir="$work/kubelet" --node-ip=$address
+  await "the node is ready" kubectl wait --for=condition=Ready node/node-1
+  daemon kube-proxy --kubeconfig="$KUBECONFIG" --conntrack-max-per-core=0 --oom-score-adj=0
+}
+
+start_names() {
+  mkdir names
+  daemon dnsmasq --no-daemon --conf-file=/dev/null --no-resolv --local=/#/ --hostsdir="$work/names"
+  kubectl get services -A --watch -o jsonpath='{.spec.clusterIP} {.metadata.name}.{.metadata.namespace}{"\n"}' |
+    while read -r ip name; do echo "$ip $name.svc.cluster.local" >"names/$name"; done &
+}
+
+add_volumes() {
+  local number
+  for number in 1 2 3 4 5 6; do
+    mkdir -p volumes/$number
+    cat <<END
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: volume-$number}
+spec:
+  capacity: {storage: 10Gi}
+  accessModes: [ReadWriteOnce]
+  local: {path: $work/volumes/$number}
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/os, operator: Exists}]}]}}
+END
+  done | kubectl create -f - >/dev/null
+}
+
+start_cluster() {
+  start_control_plane
+  start_node
+  start_names
+  add_volumes
+}
