@@ -122,6 +122,23 @@ final class CollectorConfigTest {
     }
 
     @Test
+    void aPipelineOfProfilesIsToldItsFeatureGate() {
+        String profiles =
+                """
+                receivers: {nop: {}}
+                exporters: {nop: {}}
+                service: {pipelines: {profiles: {receivers: [nop], exporters: [nop]}}}
+                """;
+
+        assertThat(check(profiles))
+                .noneMatch(Finding::isError)
+                .singleElement()
+                .extracting(Finding::message)
+                .asString()
+                .endsWith("--feature-gates=service.profilesSupport");
+    }
+
+    @Test
     void connectorJoinsTwoPipelines() {
         String joined =
                 """
