@@ -70,6 +70,10 @@ public final class Parameters {
         return array("text", values.toArray());
     }
 
+    public Parameters integers(Collection<Integer> values) {
+        return array("int4", values.toArray());
+    }
+
     public Parameters uuids(Collection<UUID> values) {
         return array("uuid", values.toArray());
     }

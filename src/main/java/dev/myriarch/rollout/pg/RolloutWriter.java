@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Writes rollouts inside of one transaction. Confined to it. */
 final class RolloutWriter {
@@ -86,29 +88,42 @@ final class RolloutWriter {
 
     /** False when one of them is a target already. */
     boolean addTargets(List<RolloutTarget> targets) {
-        List<Jdbc.Binder> binders = targets.stream().map(this::binder).toList();
-        return Arrays.stream(jdbc.batch(TargetSql.INSERT, binders)).allMatch(hits -> hits == 1);
+        List<Jdbc.Binder> binders =
+                targets.stream()
+                        .collect(
+                                Collectors.groupingBy(each ->
+                                        List.of(
+                                                each.state(),
+                                                each.progress(),
+                                                each.observations())))
+                        .values()
+                        .stream()
+                        .map(this::insertion)
+                        .toList();
+        return Arrays.stream(jdbc.batch(TargetSql.INSERT, binders)).sum() == targets.size();
     }
 
-    private Jdbc.Binder binder(RolloutTarget target) {
+    private Jdbc.Binder insertion(List<RolloutTarget> alike) {
         return parameters ->
-                bindState(
-                                parameters
-                                        .uuid(id.uuid())
-                                        .uuid(target.agent().uuid())
-                                        .text(StoredText.column(target.hostName())),
-                                target)
+                bindState(parameters.uuid(id.uuid()), alike.getFirst())
                         .instant(now)
-                        .instant(now);
+                        .instant(now)
+                        .uuids(column(alike, each -> each.agent().uuid()))
+                        .texts(column(alike, each -> StoredText.column(each.hostName())))
+                        .integers(column(alike, RolloutTarget::wave))
+                        .texts(column(alike, each -> each.refs().from()))
+                        .texts(column(alike, each -> each.refs().to()));
+    }
+
+    private static <T> List<T> column(
+            List<RolloutTarget> targets, Function<RolloutTarget, T> value) {
+        return targets.stream().map(value).toList();
     }
 
     /** The columns that an insert and an update have in common, in their order. */
     private static Parameters bindState(Parameters parameters, RolloutTarget target) {
         RolloutTarget.State state = target.state();
         return parameters
-                .integer(target.wave())
-                .text(target.refs().from())
-                .text(target.refs().to())
                 .text(state.status().text())
                 .text(state.reason())
                 .text(StoredText.of(state.message()))
@@ -246,7 +261,12 @@ final class RolloutWriter {
 
     private Jdbc.Binder update(RolloutTarget target) {
         return parameters ->
-                bindState(parameters, target)
+                bindState(
+                                parameters
+                                        .integer(target.wave())
+                                        .text(target.refs().from())
+                                        .text(target.refs().to()),
+                                target)
                         .instant(now)
                         .uuid(id.uuid())
                         .uuid(target.agent().uuid())

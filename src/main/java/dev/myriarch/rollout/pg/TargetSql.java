@@ -12,13 +12,17 @@ final class TargetSql {
             t.updated_at\
             """;
 
-    /** A target that is there already: no hit. */
+    /**
+     * Any number of targets in the same state; one that is there already is no hit. A statement for
+     * each would cost more than its row.
+     */
     static final String INSERT =
             """
-            INSERT INTO rollout_targets (rollout_id, agent_id, host_name, wave, from_ref, to_ref,
-              status, reason, message, attempt, executor_ref, progress, observations, started_at,
-              verified_at, finished_at, created_at, updated_at)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO rollout_targets (rollout_id, status, reason, message, attempt, executor_ref,
+              progress, observations, started_at, verified_at, finished_at, created_at, updated_at,
+              agent_id, host_name, wave, from_ref, to_ref)
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, own.*
+            FROM unnest(?::uuid[], ?::text[], ?::integer[], ?::text[], ?::text[]) AS own
             ON CONFLICT (rollout_id, agent_id) DO NOTHING
             """;
 
