@@ -265,7 +265,8 @@ final class Host {
                 id,
                 row -> {
                     AgentRow next = row.told(config, status, offer, at).told(health(at));
-                    if (next.view().wanted().failed().isPresent()) {
+                    // Who says it again has not refused the attempt that was asked for meanwhile.
+                    if (!next.view().wanted().failed().equals(row.view().wanted().failed())) {
                         next.view().wanted().failed().ifPresent(refused::add);
                     }
                     return next;

@@ -17,6 +17,12 @@ class RolloutSimulationTest {
         assertThat(Simulate.failures(1, RUNS, Mind.REAL)).isEmpty();
     }
 
+    /** An agent repeats its refusal between the request for another rollback and the offer. */
+    @Test
+    void aRefusalThatIsRepeatedIsNoNewOne() {
+        assertThat(Simulation.run(5464, 29, Mind.REAL, false).broken()).isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource
     void aMistakeIsFound(PlantedMistake mistake) {
