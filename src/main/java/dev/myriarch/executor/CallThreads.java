@@ -2,14 +2,21 @@ package dev.myriarch.executor;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Runs each call to another system on its own thread and logs its failure. Thread-safe. */
-final class CallThreads implements AutoCloseable {
+/**
+ * Calls that nobody waits for, each on a thread of its own. What goes wrong is logged. Thread-safe.
+ *
+ * @param <K> the subject of a call; {@link #runAlone} runs one at a time for each
+ */
+final class CallThreads<K> implements AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.executor");
 
+    private final Set<K> busy = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     /** Work that is interrupted when the server stops. */
@@ -44,11 +51,30 @@ final class CallThreads implements AutoCloseable {
         }
     }
 
+    /** The same, unless a call about this is under way. */
+    void runAlone(K subject, String what, Task task) {
+        if (busy.add(subject)) {
+            run(
+                    what,
+                    () -> {
+                        try {
+                            task.run();
+                        } finally {
+                            busy.remove(subject);
+                        }
+                    });
+        }
+    }
+
+    boolean isBusy(K subject) {
+        return busy.contains(subject);
+    }
+
     boolean isShutdown() {
         return threads.isShutdown();
     }
 
-    /** Interrupts the running calls and waits for them. */
+    /** Interrupts the calls and waits for their end. */
     @Override
     public void close() {
         threads.shutdownNow();

@@ -17,12 +17,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs the checks of waves, each on its own thread, so that a slow server does not delay other
@@ -31,8 +32,8 @@ import java.util.function.Function;
 public final class CheckCalls implements AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.executor");
 
-    /** Questions at the same time, over all rollouts. */
-    private static final int MOST = 20;
+    /** Questions at the same time to one Prometheus, or to the database about pipelines. */
+    static final int MOST = 10;
 
     private static final int SHOWN = 500;
 
@@ -42,9 +43,11 @@ public final class CheckCalls implements AutoCloseable {
     private final RolloutStore rollouts;
     private final BiConsumer<RolloutId, CheckAnswered> answered;
     private final InstantSource clock;
-    private final Set<Effect.AskCheck> busy = ConcurrentHashMap.newKeySet();
-    private final Semaphore places = new Semaphore(MOST);
-    private final CallThreads threads = new CallThreads();
+    private final CallThreads<Effect.AskCheck> threads = new CallThreads<>();
+    private final Semaphore placesOfPipelines = new Semaphore(MOST);
+
+    /** By the addresses that policies have named. */
+    private final Map<String, Semaphore> placesOfServers = new ConcurrentHashMap<>();
 
     /**
      * @param rendered the text of a configuration that the server rendered
@@ -67,27 +70,14 @@ public final class CheckCalls implements AutoCloseable {
 
     /** Returns at once; while the same question is being asked, nothing happens. */
     public void ask(Effect.AskCheck question) {
-        if (!busy.add(question)) {
-            return;
-        }
-        threads.run(
+        threads.runAlone(
+                question,
                 "ask the check " + question,
-                () -> {
-                    try {
-                        places.acquire();
-                        try {
-                            answered.accept(question.rollout(), answerAnyway(question));
-                        } finally {
-                            places.release();
-                        }
-                    } finally {
-                        busy.remove(question);
-                    }
-                });
+                () -> answered.accept(question.rollout(), answerAnyway(question)));
     }
 
     /** Without any answer the wave would wait, and nobody who looks at it could tell for what. */
-    private CheckAnswered answerAnyway(Effect.AskCheck question) {
+    private CheckAnswered answerAnyway(Effect.AskCheck question) throws InterruptedException {
         try {
             return answer(question);
         } catch (RuntimeException e) {
@@ -103,7 +93,7 @@ public final class CheckCalls implements AutoCloseable {
         }
     }
 
-    private CheckAnswered answer(Effect.AskCheck question) {
+    private CheckAnswered answer(Effect.AskCheck question) throws InterruptedException {
         Rollout rollout = rollouts.find(question.rollout()).orElseThrow();
         WaveCheck check =
                 PolicyJson.read(rollout.policy()).waves().get(question.wave()).checks().stream()
@@ -112,9 +102,30 @@ public final class CheckCalls implements AutoCloseable {
                         .orElseThrow();
         return switch (check.question()) {
             case Question.Pipeline _ ->
-                    answer(question, pipelines.of(rollout, question.wave()), Optional.empty(), "");
-            case Question.Metrics metrics -> ask(question, rollout, metrics);
+                    inTurn(
+                            placesOfPipelines,
+                            () ->
+                                    answer(
+                                            question,
+                                            pipelines.of(rollout, question.wave()),
+                                            Optional.empty(),
+                                            ""));
+            case Question.Metrics metrics ->
+                    inTurn(
+                            placesOfServers.computeIfAbsent(
+                                    metrics.server().url(), _ -> new Semaphore(MOST)),
+                            () -> ask(question, rollout, metrics));
         };
+    }
+
+    private static CheckAnswered inTurn(Semaphore places, Supplier<CheckAnswered> question)
+            throws InterruptedException {
+        places.acquire();
+        try {
+            return question.get();
+        } finally {
+            places.release();
+        }
     }
 
     /** Prometheus still knows what the query said when the wave began. */

@@ -24,9 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -52,8 +50,7 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
     private final Requester requester;
     private final Consumer<Effect.Notify> notices;
     private final InstantSource clock;
-    private final Set<RolloutId> busy = ConcurrentHashMap.newKeySet();
-    private final CallThreads threads = new CallThreads();
+    private final CallThreads<RolloutId> threads = new CallThreads<>();
 
     /** The rollouts that want the updates. */
     public interface Requester {
@@ -89,22 +86,15 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
 
     @Override
     public boolean isBusy(RolloutId rollout) {
-        return busy.contains(rollout);
+        return threads.isBusy(rollout);
     }
 
     @Override
     public void start(Effect.StartUpdates updates) {
-        if (busy.add(updates.rollout())) {
-            threads.run(
-                    "start updates of rollout " + updates.rollout(),
-                    () -> {
-                        try {
-                            launch(updates);
-                        } finally {
-                            busy.remove(updates.rollout());
-                        }
-                    });
-        }
+        threads.runAlone(
+                updates.rollout(),
+                "start updates of rollout " + updates.rollout(),
+                () -> launch(updates));
     }
 
     @Override

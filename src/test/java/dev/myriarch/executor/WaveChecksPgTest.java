@@ -11,8 +11,10 @@ import dev.myriarch.json.Json;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.rollout.CheckSample;
 import dev.myriarch.rollout.CheckState;
+import dev.myriarch.rollout.Effect;
 import dev.myriarch.rollout.FleetInDatabase;
 import dev.myriarch.rollout.Rollout;
+import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutRunner;
 import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.rollout.RolloutStore.RolloutQuery;
@@ -20,9 +22,12 @@ import dev.myriarch.rollout.pg.CheckFactsPg;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.FakePrometheus;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +75,7 @@ final class WaveChecksPgTest {
                             Optional.empty(),
                             Optional.empty()));
     private final CheckCalls calls = calls("http://127.0.0.1");
+    private Consumer<Effect.AskCheck> asking = calls::ask;
 
     private CheckCalls calls(String allowed) {
         return calls(allowed, new RenderedConfigStorePg(fleet.database())::find);
@@ -121,7 +127,7 @@ final class WaveChecksPgTest {
     }
 
     private void changeCanary(String change, Value health, int agents) {
-        fleet.checks(calls::ask);
+        fleet.checks(asking);
         fleet.activateConfig("r1", BEFORE);
         for (int number = 1; number <= agents; number++) {
             fleet.connect(number, Map.of("ring", number == 1 ? "canary" : "later"));
@@ -342,6 +348,29 @@ final class WaveChecksPgTest {
         changeCanary(OTHER_EXTENSION, health("StatusPermanentError", "StatusRecoverableError"));
         awaitSamples("errors", 1);
         assertThat(check("errors").standing()).isEqualTo(CheckState.Standing.PASSED);
+    }
+
+    @Test
+    void aPrometheusThatHangsHoldsUpNoOtherCheck() {
+        prometheus.behave(_ -> FakePrometheus.never());
+        List<Effect.AskCheck> due = new ArrayList<>();
+        asking = due::add;
+        changeCanary();
+        RolloutId rollout = due.getFirst().rollout();
+        for (int number = 0; number < 4 * CheckCalls.MOST; number++) {
+            calls.ask(new Effect.AskCheck(rollout, 0, "volume", Instant.ofEpochSecond(number)));
+        }
+        Await.until(
+                "all places are taken",
+                Duration.ofSeconds(30),
+                () -> prometheus.questions().size() >= CheckCalls.MOST);
+
+        due.forEach(calls::ask);
+
+        awaitSamples("errors", 1);
+        assertThat(prometheus.questions())
+                .as("it did not queue behind them")
+                .hasSizeLessThan(4 * CheckCalls.MOST);
     }
 
     @Test
