@@ -24,15 +24,15 @@ public final class WrittenScalar {
 
     private static final Pattern STEP = Pattern.compile("\\[[0-9]{1,4}\\]|\\.?[^.\\[\\]]+");
 
-    private final String text;
-    private final int start;
+    private final String before;
     private final String value;
+    private final String after;
     private final Map<String, String> beside;
 
-    private WrittenScalar(String text, int start, String value, Map<String, String> beside) {
-        this.text = text;
-        this.start = start;
+    private WrittenScalar(String before, String value, String after, Map<String, String> beside) {
+        this.before = before;
         this.value = value;
+        this.after = after;
         this.beside = Map.copyOf(beside);
     }
 
@@ -48,6 +48,7 @@ public final class WrittenScalar {
         return new Search(new String(file, StandardCharsets.UTF_8), path).result();
     }
 
+    /** Empty also for null. */
     public String value() {
         return value;
     }
@@ -66,8 +67,7 @@ public final class WrittenScalar {
         if (!HARMLESS.matcher(other).matches()) {
             throw new IllegalArgumentException("not written without care: " + other);
         }
-        return (text.substring(0, start) + other + text.substring(start + value.length()))
-                .getBytes(StandardCharsets.UTF_8);
+        return (before + other + after).getBytes(StandardCharsets.UTF_8);
     }
 
     private record Found(ScalarEvent event, Map<String, String> beside) {}
@@ -204,9 +204,6 @@ public final class WrittenScalar {
                         case LITERAL, FOLDED -> throw failure(path + " is a text of several lines");
                     };
             String value = event.getValue();
-            if (value.isEmpty() && quote.isEmpty()) {
-                throw failure("%s has no value; write \"\" at least".formatted(path));
-            }
             int end =
                     text.offsetByCodePoints(mark, event.getEndMark().map(Mark::getIndex).orElse(0));
             String whole = quote + value + quote;
@@ -214,7 +211,16 @@ public final class WrittenScalar {
             if (start < mark || !text.startsWith(whole, start)) {
                 throw failure(path + " is written with escapes or in several lines");
             }
-            return new WrittenScalar(text, start + quote.length(), value, scalar.beside());
+            // Nothing at all stands right behind the colon of its key.
+            boolean isBare = whole.isEmpty() && text.startsWith(":", start - 1);
+            if (isNull(event) && (event.getTag().isPresent() || (whole.isEmpty() && !isBare))) {
+                throw failure("%s has no value; write \"\" at least".formatted(path));
+            }
+            return new WrittenScalar(
+                    text.substring(0, start) + (isBare ? " " : quote),
+                    isNull(event) ? "" : value,
+                    quote + text.substring(end),
+                    scalar.beside());
         }
 
         private static YamlException failure(String reason) {

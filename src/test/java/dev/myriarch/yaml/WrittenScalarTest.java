@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -77,6 +78,22 @@ class WrittenScalarTest {
                 .isEqualTo("0.150.0-rc.1");
     }
 
+    /** Charts say so that they take their own version. */
+    @ParameterizedTest
+    @CsvSource({
+        "'tag:\r\nx: 1', 'tag: 1.2.3\r\nx: 1'",
+        "'tag:  # of the chart', 'tag: 1.2.3  # of the chart'",
+        "'tag: ~', 'tag: 1.2.3'",
+        "'tag: null # x', 'tag: 1.2.3 # x'",
+        "'{tag: , x: 1}', '{tag: 1.2.3 , x: 1}'"
+    })
+    void nullGetsAValue(String before, String after) {
+        WrittenScalar tag = WrittenScalar.find(bytes(before), "tag");
+
+        assertThat(tag.value()).isEmpty();
+        assertThat(tag.with("1.2.3")).asString().isEqualTo(after);
+    }
+
     @Test
     void whatStandsBesideItIsKnown() {
         WrittenScalar tag =
@@ -92,8 +109,8 @@ class WrittenScalarTest {
         refused("image: {tag: 1}", "image.tags", "no value at image.tags");
         refused("image: {tag: {x: 1}}", "image.tag", "no value at image.tag");
         refused("image: [1]", "image[1]", "no value at image[1]");
-        refused("image:\n  tag:\n", "image.tag", "has no value");
-        refused("image:\n  tag: # of the chart\n", "image.tag", "has no value");
+        refused("image: {tag}", "image.tag", "has no value");
+        refused("tag: !!null ~", "tag", "has no value");
         refused("tag: |\n  0.149.0\n", "tag", "several lines");
         refused("tag: \"0.149\\u002e0\"\n", "tag", "written with escapes");
         refused("tag: a\n  b\n", "tag", "several lines");
