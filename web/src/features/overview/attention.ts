@@ -2,7 +2,7 @@ import type { GitopsStatus, RolloutSummary, Stats } from '../../shared/api/types
 import { agentsLink, countOf } from '../../shared/lib/facets';
 import { gitopsProblems, isHeldBack, placedMessage } from '../../shared/lib/gitops';
 import { listText, plural } from '../../shared/lib/numbers';
-import { headlineOf, needsPerson, rolloutStatus } from '../../shared/lib/rollouts';
+import { headlineOf, listedStatus, needsPerson } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 import { stateStatus, type Tone } from '../../shared/lib/status';
 
@@ -44,7 +44,7 @@ function gitopsItem(gitops: GitopsStatus): Item[] {
 /** Rollouts that go on only when a person says so. */
 export function rolloutItems(rollouts: readonly RolloutSummary[]): Item[] {
   return rollouts.filter(needsPerson).map((rollout) => {
-    const { tone, word } = rolloutStatus(rollout.status);
+    const { tone, word } = listedStatus(rollout);
     return {
       id: rollout.id,
       tone,

@@ -5,6 +5,8 @@ import {
   countdownText,
   finalCount,
   headlineOf,
+  listedStatus,
+  needsPerson,
   refText,
   targetSegments,
   waveStatus,
@@ -16,6 +18,22 @@ function rolloutOf(fleet: string, changes: Partial<Rollout> = {}): Rollout {
   if (!found) throw new Error(`no rollout of ${fleet}`);
   return { ...found.rollout, ...changes };
 }
+
+describe('a rollout in a list', () => {
+  it('asks for a person while a request has to be merged', () => {
+    const running = { ...rolloutOf('gateways'), waveCount: 1 };
+    const waiting = { code: 'merge', text: '', since: running.createdAt, next: '' } as const;
+    expect(
+      [running, { ...running, waiting }].map((each) => [
+        listedStatus(each).word,
+        needsPerson(each),
+      ]),
+    ).toEqual([
+      ['Running', false],
+      ['Needs a merge', true],
+    ]);
+  });
+});
 
 describe('the sentence about a rollout', () => {
   it('is the wait in the words of the server, with its end', () => {

@@ -239,9 +239,22 @@ export function headlineOf(rollout: RolloutSummary | Rollout): Headline {
   };
 }
 
+/** The status in a list. To the server a rollout that waits for a merge is running. */
+export function listedStatus({
+  status,
+  waiting,
+}: RolloutSummary): ReturnType<typeof rolloutStatus> {
+  return waiting?.code === 'merge'
+    ? { tone: 'waiting', word: 'Needs a merge' }
+    : rolloutStatus(status);
+}
+
 /** Whether a person has to do something before it goes on. */
 export function needsPerson(rollout: RolloutSummary): boolean {
-  return ['waiting_approval', 'paused', 'failed'].includes(rollout.status);
+  return (
+    ['waiting_approval', 'paused', 'failed'].includes(rollout.status) ||
+    rollout.waiting?.code === 'merge'
+  );
 }
 
 /** `3:07` in the last hour, then `2 h 5 min`. */

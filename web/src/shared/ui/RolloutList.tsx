@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import type { RolloutSummary } from '../api/types';
 import { classNames } from '../lib/classNames';
-import { headlineOf, refText, rolloutStatus, targetSegments } from '../lib/rollouts';
+import { headlineOf, listedStatus, refText, targetSegments } from '../lib/rollouts';
 import { Countdown } from './Countdown';
 import styles from './RolloutList.module.css';
 import { SplitBar } from './SplitBar';
@@ -49,7 +49,7 @@ function RolloutLine({ rollout }: { rollout: RolloutSummary }) {
       </div>
       <div className={styles.state}>
         <span className={styles.wave}>
-          <Status status={rolloutStatus(rollout.status)} variant="quiet" />
+          <Status status={listedStatus(rollout)} variant="quiet" />
           {rollout.waveCount > 1 && (
             <span>
               wave {rollout.currentWave + 1} of {rollout.waveCount}

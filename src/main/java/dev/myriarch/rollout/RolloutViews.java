@@ -26,6 +26,12 @@ public interface RolloutViews {
      */
     Optional<RolloutView> live(String fleet, RolloutKind kind, RolloutView.Surroundings around);
 
+    /**
+     * What a list needs, in which each rollout may have thousands of targets: none of them, or one
+     * that its executor holds up while nothing moves.
+     */
+    RolloutView listed(Rollout rollout, RolloutView.Surroundings around);
+
     /** The targets of a rollout that were not started, counted by wave and time zone. */
     List<Estimate.Crowd> waiting(RolloutId id, PolicySnapshot policy);
 

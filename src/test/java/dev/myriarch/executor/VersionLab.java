@@ -39,8 +39,10 @@ import dev.myriarch.rollout.RolloutRunner;
 import dev.myriarch.rollout.RolloutStore;
 import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.RolloutView;
+import dev.myriarch.rollout.RolloutWaiting;
 import dev.myriarch.rollout.Seen;
 import dev.myriarch.rollout.VersionPlans;
+import dev.myriarch.rollout.Waiting;
 import dev.myriarch.rollout.pg.DecisionStorePg;
 import dev.myriarch.rollout.pg.RolloutStorePg;
 import dev.myriarch.rollout.pg.RolloutViewsPg;
@@ -337,7 +339,13 @@ public final class VersionLab implements AutoCloseable {
                                 update: %s
                                 """
                                         .formatted(version, update));
-        repository = executor.isEmpty() ? repository : repository.object("Executor", "e", executor);
+        apply(
+                revision,
+                executor.isEmpty() ? repository : repository.object("Executor", "e", executor));
+    }
+
+    /** Applies any revision. */
+    public void apply(String revision, TestRepository repository) {
         gitops.apply(repository.snapshot(revision), repository.files(), List.of(), NOW);
         assertThat(snapshot.reload()).isPresent();
         assignment.reassignAll();
@@ -386,6 +394,12 @@ public final class VersionLab implements AutoCloseable {
         List<Rollout> live = rollouts().live();
         assertThat(live).hasSize(1);
         return live.getFirst();
+    }
+
+    /** What it waits for, as lists say it. */
+    public Optional<Waiting> listedWaiting() {
+        RolloutView view = new RolloutViewsPg(database()).listed(rollout(), surroundings());
+        return RolloutWaiting.of(view, clock.instant()).rollout();
     }
 
     public List<RolloutTarget> targetsOf(Rollout rollout) {

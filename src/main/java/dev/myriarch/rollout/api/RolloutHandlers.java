@@ -135,9 +135,8 @@ public final class RolloutHandlers {
         return summary(rollout, surroundings.get());
     }
 
-    /** Without its targets, of which there may be thousands in each rollout of the page. */
     private RolloutSummaryDto summary(Rollout rollout, RolloutView.Surroundings around) {
-        RolloutView view = RolloutView.of(rollout, List.of(), around);
+        RolloutView view = views.listed(rollout, around);
         return RolloutBodies.summary(view, RolloutWaiting.of(view, clock.instant()));
     }
 

@@ -14,6 +14,7 @@ import dev.myriarch.rollout.PolicySnapshot;
 import dev.myriarch.rollout.Rollout;
 import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutKind;
+import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.RolloutView.Needed;
@@ -77,6 +78,26 @@ public final class RolloutViewsPg implements RolloutViews {
                             ? outdated(rollout, statuses, around)
                             : view(rollout, new Needed(statuses, true), around);
                 });
+    }
+
+    @Override
+    public RolloutView listed(Rollout rollout, Surroundings around) {
+        PolicySnapshot policy = PolicyJson.read(rollout.policy());
+        boolean mayBeHeld =
+                rollout.change().kind() == RolloutKind.VERSION
+                        && rollout.state().status() == RolloutStatus.RUNNING
+                        && rollout.counts().of(TargetStatus.IN_PROGRESS) == 0;
+        List<TargetView> targets =
+                mayBeHeld
+                        ? database.list(
+                                ViewSql.HELD_BY_EXECUTOR,
+                                parameters ->
+                                        AgentViewRow.bind(parameters, policy)
+                                                .uuid(rollout.id().uuid())
+                                                .integer(rollout.state().currentWave()),
+                                row -> target(RolloutKind.VERSION, row))
+                        : List.of();
+        return new RolloutView(rollout, policy, targets, around);
     }
 
     private RolloutView outdated(Rollout rollout, Set<TargetStatus> statuses, Surroundings around) {

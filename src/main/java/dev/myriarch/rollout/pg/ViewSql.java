@@ -69,6 +69,13 @@ final class ViewSql {
                     LIMIT 1
                     """;
 
+    /** Only an executor gives a reason to a target that was not started. */
+    static final String HELD_BY_EXECUTOR =
+            TARGETS_AND_UPDATERS
+                    + " AND t.wave = ? AND t.status = 'pending' AND t.reason <> ''"
+                    + IN_ORDER
+                    + " LIMIT 1";
+
     static final String ZONES =
             """
             SELECT COALESCE(a.identifying ->> ?::text, a.non_identifying ->> ?::text,
