@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Calls the API of a forge, and tells what passes from what stays: nobody there and a limit of
@@ -26,6 +27,14 @@ final class ForgeCalls {
     private static final long MOST_BYTES = 8 * 1024 * 1024;
     private static final Duration PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+
+    /**
+     * Conflicts with somebody who was faster. Those with the rules of a branch have the same
+     * status, and stay.
+     */
+    private static final Pattern RACE =
+            Pattern.compile(
+                    "does not match [0-9a-f]{40}|but expected|expected to be at|Resource lock");
 
     private final String api;
     private final Supplier<Map<String, String>> headers;
@@ -132,7 +141,8 @@ final class ForgeCalls {
                 status == 429
                         || (status == 403
                                 && (told.isPresent() || told(answer).contains("rate limit")));
-        if (!isLimit && status != 408 && status != 409 && status < 500) {
+        boolean isRace = status == 409 && RACE.matcher(told(answer)).find();
+        if (!isLimit && status != 408 && !isRace && status < 500) {
             return Optional.empty();
         }
         Duration pause = told.orElse(PAUSE);

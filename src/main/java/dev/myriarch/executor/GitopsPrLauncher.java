@@ -88,7 +88,7 @@ final class GitopsPrLauncher implements Launcher {
             round.run(attempts, reported);
             return round.answers();
         } catch (ForgeBusyException e) {
-            rest = new Answer.Merging(e.text(), e.until());
+            rest = new Answer.Merging(e.text(), e.until(), false);
         } catch (LaunchException e) {
             rest = new Answer.Failed(e.text());
         }

@@ -152,7 +152,7 @@ final class MergeRound {
     }
 
     private Answer merging(MergeRequest request) {
-        return new Answer.Merging("somebody has to merge " + request.url(), now.plus(PAUSE));
+        return new Answer.Merging("somebody has to merge " + request.url(), now.plus(PAUSE), true);
     }
 
     /** Takes away what nobody needs any more. */
@@ -202,7 +202,8 @@ final class MergeRound {
         Answer soon =
                 new Answer.Merging(
                         "%s gets more files, %d at a time".formatted(request.url(), MOST_FILES),
-                        now.plus(PAUSE));
+                        now.plus(PAUSE),
+                        false);
         later.forEach(file -> answers.put(file, soon));
     }
 

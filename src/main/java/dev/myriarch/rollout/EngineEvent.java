@@ -105,8 +105,10 @@ public sealed interface EngineEvent {
          * place among those that change, and is asked for again to hear what became of the request.
          *
          * @param again when to ask
+         * @param isProposed false while it is not known that a request has the change of this
+         *     target: the forge is away, or other files come first
          */
-        record Merging(String reason, Instant again) implements Answer {}
+        record Merging(String reason, Instant again, boolean isProposed) implements Answer {}
 
         record Failed(String message) implements Answer {}
     }

@@ -47,7 +47,7 @@ final class ExecutorSteps {
                 if (!after.equals(target)) {
                     draft.update(each, after);
                 }
-                if (answer instanceof Answer.Merging(String reason, Instant _)
+                if (answer instanceof Answer.Merging(String reason, Instant _, boolean _)
                         && !target.state().message().equals(reason)) {
                     requests.add(reason);
                 }
@@ -194,7 +194,7 @@ final class ExecutorSteps {
                     target.with(
                             state.waiting(state.status(), code.text(), reason),
                             target.observations().notBegun());
-            case Answer.Merging(String reason, Instant again) ->
+            case Answer.Merging(String reason, Instant again, boolean _) ->
                     target.with(
                             state.waiting(TargetStatus.PENDING, Waiting.Code.MERGE.text(), reason),
                             target.observations().askedAgain(again));
@@ -208,6 +208,8 @@ final class ExecutorSteps {
     private static RolloutTarget sentBack(
             Context context, RolloutTarget target, Answer answer, Instant calledAt) {
         return switch (answer) {
+            case Answer.Merging merging when !merging.isProposed() ->
+                    target.with(target.state(), target.observations().askedAgain(merging.again()));
             // The way back has a timeout, so nobody has to ask what became of the request.
             case Answer.Started _, Answer.Merging _ ->
                     target.with(

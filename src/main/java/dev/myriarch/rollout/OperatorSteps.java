@@ -139,10 +139,12 @@ final class OperatorSteps {
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
             if (ReturnRules.isLost(target)) {
+                // An executor does nothing twice that is asked for under the same name.
+                boolean needsName = draft.context().kind() == RolloutKind.VERSION;
                 draft.change(
                         new RolloutChange.UpdateTarget(
                                 target.with(
-                                        target.state(),
+                                        needsName ? target.state().attempted() : target.state(),
                                         Observations.planned(target.observations().before()))));
             }
         }

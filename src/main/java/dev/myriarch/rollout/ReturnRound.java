@@ -79,7 +79,11 @@ final class ReturnRound {
             return target;
         }
         if (context.kind() == RolloutKind.VERSION) {
-            updates.add(ExecutorSteps.next(target, true));
+            target.observations()
+                    .asked()
+                    .filter(context.now()::isBefore)
+                    .ifPresentOrElse(
+                            draft::wake, () -> updates.add(ExecutorSteps.next(target, true)));
             return target;
         }
         draft.offer(view.agent().orElseThrow(), target.refs().from());

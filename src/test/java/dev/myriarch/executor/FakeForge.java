@@ -32,6 +32,7 @@ final class FakeForge implements Caller {
     private final List<String> calls = new ArrayList<>();
     private Optional<HttpAnswer> trouble = Optional.empty();
     private UnaryOperator<String> lie = UnaryOperator.identity();
+    private boolean isProtected;
 
     /**
      * @param state open, merged or closed
@@ -73,6 +74,11 @@ final class FakeForge implements Caller {
         lie = bodies;
     }
 
+    /** A rule of the repository lets nobody commit to any branch. */
+    synchronized void protect() {
+        isProtected = true;
+    }
+
     /** Somebody merges or closes a request. */
     synchronized void end(int number, String state) {
         Request request = requests.get(number - 1);
@@ -94,6 +100,10 @@ final class FakeForge implements Caller {
     static HttpAnswer json(int status, Object value) {
         String text = value instanceof Value json ? Json.write(json) : value.toString();
         return new HttpAnswer(status, Map.of(), text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static HttpAnswer refusal(int status, String message) {
+        return json(status, Value.ofTexts(Map.of("message", message)));
     }
 
     @Override
@@ -161,11 +171,13 @@ final class FakeForge implements Caller {
             return edit(found.get(), body.optionalText("body"), body.optionalText("state"), true);
         }
         return switch (asked) {
+            case "GET /installation" -> json(200, "{\"id\": 12}");
+            case "POST /app/installations/12/access_tokens" -> json(201, "{\"token\": \"given\"}");
             case "POST /git/refs" ->
                     branch(body.text("ref").replace("refs/heads/", ""), body.text("sha"));
             case "POST /pulls" ->
                     open(body.text("head"), body.text("title"), body.text("body"), true);
-            default -> json(201, "{}");
+            default -> asked.endsWith("/labels") ? json(200, "[]") : json(201, "{}");
         };
     }
 
@@ -250,10 +262,19 @@ final class FakeForge implements Caller {
     }
 
     private HttpAnswer write(String file, JsonObject body, String version) {
+        boolean isGithub = version.equals("sha");
+        if (isProtected) {
+            return isGithub
+                    ? refusal(
+                            409,
+                            "Could not update file: Changes must be made through a pull request.")
+                    : refusal(403, "You are not allowed to push into this branch");
+        }
         Map<String, String> files = files(body.text("branch"));
         if (!body.text(version).equals("v" + files.getOrDefault(file, "").hashCode())) {
-            return json(
-                    version.equals("sha") ? 409 : 400, "{\"message\": \"the file has changed\"}");
+            return isGithub
+                    ? refusal(409, file + " does not match " + body.text(version))
+                    : refusal(400, "the file has changed");
         }
         files.put(
                 file,

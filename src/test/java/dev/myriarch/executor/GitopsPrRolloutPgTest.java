@@ -7,12 +7,14 @@ import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.rollout.RolloutTarget;
+import dev.myriarch.rollout.Waiting;
 import dev.myriarch.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,6 +162,106 @@ class GitopsPrRolloutPgTest {
     }
 
     @Test
+    void theWayBackWaitsForAForgeThatIsAway() {
+        startWithoutRequest(1);
+        forge.answer(Optional.of(FakeForge.json(503, "")));
+        int calls = forge.calls().size();
+
+        lab.act(OperatorAction.ROLLBACK);
+        awaitEvent("wants to be left alone");
+        lab.leader().runner().tick();
+        assertThat(lab.leader().calls().isBusy(lab.rollout().id())).isFalse();
+        assertThat(forge.calls().stream().skip(calls))
+                .filteredOn(call -> call.contains("rollback"))
+                .hasSize(1);
+
+        forge.answer(Optional.empty());
+        lab.clock().advance(Duration.ofMinutes(1));
+        awaitEvent("somebody has to merge");
+    }
+
+    @Test
+    void theWayBackIsAskedForAgainAfterItsRequestWasClosed() {
+        startWithoutRequest(1);
+        lab.act(OperatorAction.ROLLBACK);
+        awaitEvent("pull/1");
+        forge.end(1, "closed");
+        lab.clock().advance(Duration.ofHours(1));
+        lab.awaitStates("host-1 failed");
+
+        lab.act(OperatorAction.ROLLBACK);
+
+        awaitEvent("somebody has to merge https://github.example.com/o/r/pull/2");
+    }
+
+    @Test
+    void theWayBackGetsAllFilesOfALargeWave() {
+        startWithoutRequest(21);
+
+        lab.act(OperatorAction.ROLLBACK);
+        awaitEvent("gets more files");
+        later();
+
+        String branch = forge.requests().getFirst().branch();
+        lab.await(
+                "all files",
+                _ ->
+                        IntStream.rangeClosed(1, 21)
+                                .allMatch(host ->
+                                        forge.file(branch, file(host)).contains("0.149.0")));
+        assertThat(forge.requests()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"github, must be made through a pull request", "gitlab, not allowed to push"})
+    void aProtectedBranchFailsItsTargetsInTheWordsOfTheForge(String provider, String words) {
+        forge.protect();
+        start(provider, 1);
+
+        lab.awaitStates("host-1 failed");
+        assertThat(target("host-1").state().message()).contains(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"github", "gitlab"})
+    void aRequestThatIsMergedInPartFailsOnlyWhomItLeftOut(String provider) {
+        start(provider, 2);
+        awaitMessage("host-2", "somebody has to merge");
+        forge.commit(forge.requests().getFirst().branch(), file(2), VALUES.formatted("0.149.0"));
+        forge.end(1, "merged");
+        later();
+
+        lab.awaitStates("host-1 in_progress", "host-2 failed");
+        assertThat(target("host-2").state().message()).contains("was merged, but host-2/");
+    }
+
+    @Test
+    void listsSayThatARolloutWaitsForAMerge() {
+        start("github", 2);
+        awaitMessage("host-2", "pull/1");
+        assertThat(lab.listedWaiting())
+                .hasValueSatisfying(waiting -> {
+                    assertThat(waiting.code()).isEqualTo(Waiting.Code.MERGE);
+                    assertThat(waiting.text()).endsWith("o/r/pull/1");
+                });
+
+        forge.end(1, "merged");
+        later();
+        lab.awaitStates("host-1 in_progress", "host-2 in_progress");
+        assertThat(lab.listedWaiting()).isEmpty();
+    }
+
+    @Test
+    void aDigestIsLeftAlone() {
+        forge.commit("main", file(1), VALUES.formatted("0.149.0@sha256:0123"));
+        start("github", 1);
+
+        lab.awaitStates("host-1 failed");
+        assertThat(target("host-1").state().message()).contains("pinned to a digest");
+        assertThat(forge.branches()).containsExactly("main");
+    }
+
+    @Test
     void whatIsMergedWithoutTheVersionFailsWithTheReason() {
         start("github", 1);
         awaitMessage("host-1", "pull/1");
@@ -242,6 +344,29 @@ class GitopsPrRolloutPgTest {
                 .filter(each -> each.hostName().equals(host))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static String file(int host) {
+        return "host-%d/values.yaml".formatted(host);
+    }
+
+    /** Their files have the version already. */
+    private void startWithoutRequest(int collectors) {
+        for (int host = 1; host <= collectors; host++) {
+            forge.commit("main", file(host), VALUES.formatted("0.149.1"));
+        }
+        start("github", collectors);
+        lab.await("the start of all", rollout -> rollout.counts().inProgress() == collectors);
+        IntStream.rangeClosed(1, collectors).forEach(host -> lab.report(host, "0.149.1"));
+    }
+
+    private void awaitEvent(String part) {
+        lab.await(
+                part,
+                rollout ->
+                        lab.rollouts().events(rollout.id(), Long.MAX_VALUE, 100).stream()
+                                        .anyMatch(each -> each.event().text().contains(part))
+                                && !lab.leader().calls().isBusy(rollout.id()));
     }
 
     private void awaitMessage(String host, String part) {

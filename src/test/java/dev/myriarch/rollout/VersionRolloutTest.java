@@ -145,7 +145,7 @@ class VersionRolloutTest {
     void whileARequestHasToBeMergedItsTargetsKeepTheirPlaces() {
         lab.tick();
         Instant again = lab.now.plus(Duration.ofHours(1));
-        answer(_ -> new Answer.Merging("somebody has to merge it", again));
+        answer(_ -> new Answer.Merging("somebody has to merge it", again, true));
         assertThat(RolloutWaiting.of(lab.view(RolloutLab.TICK), lab.now).targets().values())
                 .extracting(Waiting::code, Waiting::text, Waiting::until)
                 .containsOnly(
@@ -165,7 +165,7 @@ class VersionRolloutTest {
     @Test
     void aRequestThatNobodyNeedsAnyMoreIsTakenBack() {
         lab.tick();
-        answer(_ -> new Answer.Merging("somebody has to merge it", lab.now.plusSeconds(30)));
+        answer(_ -> new Answer.Merging("somebody has to merge it", lab.now.plusSeconds(30), true));
         lab.delete(0).tick();
         assertThat(cancelled()).containsExactly(RolloutLab.id(0));
         lab.request(OperatorAction.ABORT);

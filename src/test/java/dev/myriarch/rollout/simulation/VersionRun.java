@@ -329,7 +329,15 @@ final class VersionRun {
         RolloutView view = view(rollout.id(), request, false);
         if (ActionRules.refusal(view, request).isEmpty()) {
             refused.remove(rollout.id());
-            if (action == OperatorAction.RETRY_FAILED) {
+            boolean isBackAgain =
+                    action == OperatorAction.ROLLBACK
+                            && view.targets().stream()
+                                    .anyMatch(each ->
+                                            each.target()
+                                                    .observations()
+                                                    .returningSince()
+                                                    .isPresent());
+            if (action == OperatorAction.RETRY_FAILED || isBackAgain) {
                 outsider.allowAnother(rollout.id());
             }
             write(leaders.getLast(), decide(view, request));
