@@ -8,6 +8,7 @@ import dev.myriarch.outbound.HttpCall;
 import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.TestRepository;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,17 @@ import org.junit.jupiter.api.Test;
 
 /** Rollouts through AWX, which here is a few answers of its API. */
 class AwxRolloutPgTest {
+    private static final String EXECUTOR =
+            """
+            type: awx
+            awx:
+              url: https://awx.example.com/
+              jobTemplateId: 42
+              tokenEnv: MYRIARCH_EXEC_AWX
+              extraVars:
+                otelcol_version: "v[[ .toVersion ]] on [[ len .hostnames ]] hosts"
+            """;
+
     private final Awx awx = new Awx();
     private final VersionLab lab = new VersionLab(awx, List.of("awx.example.com"));
 
@@ -190,6 +202,46 @@ class AwxRolloutPgTest {
     }
 
     @Test
+    void noJobIsLaunchedWithAnEmptyLimit() {
+        lab.report(1, "0.149.0");
+        lab.database().update("UPDATE agents SET identifying = identifying - 'host.name'", _ -> {});
+        start(0);
+
+        lab.await("the failure", each -> each.state().status() == RolloutStatus.FAILED);
+        assertThat(message()).contains("AWX gets no limit");
+        assertThat(awx.variablesOfJobs).isEmpty();
+    }
+
+    @Test
+    void aJobThatNeverEndsFailsItsTargetsInTime() {
+        start(1);
+        lab.awaitStates("host-1 in_progress");
+
+        lab.clock().advance(Duration.ofMinutes(31));
+
+        lab.awaitStates("host-1 failed");
+        assertThat(lab.targetsOf(lab.newest().orElseThrow()).getFirst().state().reason())
+                .isEqualTo("apply_timeout");
+        assertThat(awx.variablesOfJobs).hasSize(1);
+    }
+
+    @Test
+    void aFleetThatIsDeletedEndsItsRolloutAndItsJob() {
+        start(1);
+        lab.awaitStates("host-1 in_progress");
+
+        lab.apply("r2", TestRepository.empty().object("Executor", "e", EXECUTOR));
+        lab.run();
+
+        assertThat(lab.rollouts().live()).isEmpty();
+        assertThat(lab.states()).containsExactly("host-1 cancelled");
+        Await.until(
+                "the job is cancelled",
+                Duration.ofSeconds(30),
+                () -> awx.paths().contains("POST /api/v2/jobs/7/cancel/"));
+    }
+
+    @Test
     void aHostThatIsCalledLikeAGroupReachesNobody() {
         awx.groups = Awx.json(200, "{\"results\": [{\"id\": 9, \"name\": \"host-1\"}]}");
         start(2);
@@ -221,15 +273,7 @@ class AwxRolloutPgTest {
                 "0.149.1",
                 "{executor: awx, executorRef: e}",
                 "{failureThreshold: {maxFailed: 5}}",
-                """
-                type: awx
-                awx:
-                  url: https://awx.example.com/
-                  jobTemplateId: 42
-                  tokenEnv: MYRIARCH_EXEC_AWX
-                  extraVars:
-                    otelcol_version: "v[[ .toVersion ]] on [[ len .hostnames ]] hosts"
-                """);
+                EXECUTOR);
         for (int number = 1; number <= collectors; number++) {
             lab.report(number, "0.149.0");
         }

@@ -106,6 +106,21 @@ class VersionRolloutPgTest {
     }
 
     @Test
+    void aVersionThatOnlyBeginsLikeTheTargetIsNotTheTarget() {
+        apply("r1", "1.10.0");
+        lab.report(1, "1.9.0");
+        lab.report(2, "1.1.0");
+        lab.report(3, "v1.10.0");
+        lab.report(4, "1.9");
+        lab.run();
+        lab.awaitStates("host-1 in_progress", "host-2 in_progress", "host-4 in_progress");
+
+        lab.report(1, "1.10.0");
+        lab.report(2, "1.100.0");
+        lab.awaitStates("host-1 verifying", "host-2 in_progress", "host-4 in_progress");
+    }
+
+    @Test
     void aBridgeIsLeftOutAndThatIsToldOnceInEachTerm() {
         apply("r1", "0.149.1");
         lab.report(1, "0.149.0");

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -213,6 +214,21 @@ class WebhookRolloutPgTest {
 
     private static String updateId(HttpCall call) {
         return body(call).objects("targets").getFirst().text("updateId");
+    }
+
+    @Test
+    void aReceiverThatStaysBrokenIsGivenUpUntilAnOperatorTriesAgain() {
+        receiver.next.addAll(Collections.nCopies(100, reply(502, "", "")));
+        fails("hooks.example.com answered 502; it was asked for 5s");
+
+        lab.clock().advance(Duration.ofHours(1));
+        receiver.next.clear();
+        lab.run();
+        assertThat(lab.states()).containsExactly("host-1 failed");
+        assertThat(calls).hasSizeLessThan(10);
+
+        lab.act(OperatorAction.RETRY_FAILED);
+        lab.awaitStates("host-1 in_progress");
     }
 
     @Test

@@ -104,6 +104,25 @@ class VersionHandlersServerTest {
     }
 
     @Test
+    void versionsAreComparedAsNumbers() throws Exception {
+        lab.apply(
+                "r1",
+                "1.9.0",
+                "{executor: manual, selection: {enabled: true, versions: [1.9.0, 1.10.0, 1.2.0]}}",
+                "{}",
+                "");
+        lab.report(1, "1.9.0");
+
+        assertThat(body(server.get("/fleets/f/version-options"), 200).objects("options"))
+                .extracting(each ->
+                        each.text("version")
+                                + " "
+                                + each.optionalText("reasonCode").orElse("selectable"))
+                .containsExactly(
+                        "1.10.0 selectable", "1.9.0 current_target", "1.2.0 downgrade_not_allowed");
+    }
+
+    @Test
     void theOptionsNameWhoChose() throws Exception {
         apply("0.149.0", "");
         lab.report(1, "0.149.1");
