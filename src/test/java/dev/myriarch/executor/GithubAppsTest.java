@@ -92,7 +92,7 @@ class GithubAppsTest {
                 .hasMessageNotContaining("no key");
     }
 
-    private static String pem(String label, byte[] der) {
+    static String pem(String label, byte[] der) {
         return "-----BEGIN %s-----\n%s\n-----END %s-----"
                 .formatted(label, Base64.getMimeEncoder().encodeToString(der), label);
     }

@@ -1,0 +1,110 @@
+package dev.myriarch.executor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.base.Value;
+import dev.myriarch.testing.Skip;
+import dev.myriarch.yaml.YamlLimits;
+import dev.myriarch.yaml.YamlReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Changes each image in values files that nobody here wrote, and looks at the difference. */
+class PublicChartsTest {
+    private static final String NEW = "987.654.321";
+    private static final Pattern IMAGE = Pattern.compile("(?i).*(tag|image)");
+
+    @Test
+    void oneLineChangesAndInItOnlyTheVersion() throws IOException {
+        String folder = System.getProperty("charts.dir", "");
+        Skip.unless(
+                !folder.isEmpty(),
+                PublicChartsTest.class,
+                "needs charts; scripts/check-merge-requests fetches some");
+        long all = 0;
+        try (Stream<Path> files = Files.walk(Path.of(folder))) {
+            for (Path file : files.filter(each -> each.endsWith("values.yaml")).sorted().toList()) {
+                String text = Files.readString(file);
+                long changed = changeEach(text);
+                assertThat(changeEach(text.replaceAll("\r?\n", "\r\n"))).isEqualTo(changed);
+                System.out.println(changed + " images changed in " + file);
+                all += changed;
+            }
+        }
+        assertThat(all).as("images that were changed").isPositive();
+    }
+
+    private static long changeEach(String text) {
+        return scalars(text).keySet().stream()
+                .filter(IMAGE.asMatchPredicate())
+                .filter(field -> change(text, field))
+                .count();
+    }
+
+    /** False for what is refused with a reason that the documentation names. */
+    private static boolean change(String before, String field) {
+        ImageTag tag;
+        try {
+            tag = ImageTag.read(before.getBytes(StandardCharsets.UTF_8), field, Optional.empty());
+        } catch (LaunchException refused) {
+            assertThat(refused.text())
+                    .containsAnyOf(
+                            "pinned to a digest",
+                            "names no version",
+                            "without a tag",
+                            "is an alias");
+            return false;
+        }
+        String after = new String(tag.with(NEW), StandardCharsets.UTF_8);
+        String[] old = before.split("\n", -1);
+        String[] lines = after.split("\n", -1);
+        assertThat(lines).hasSameSizeAs(old);
+        List<Integer> changed =
+                IntStream.range(0, old.length)
+                        .filter(at -> !old[at].equals(lines[at]))
+                        .boxed()
+                        .toList();
+        assertThat(changed).as(field).hasSize(1);
+        String line = lines[changed.getFirst()];
+        assertThat(old[changed.getFirst()])
+                .isIn(
+                        scalars(before).get(field) instanceof Value.Null
+                                ? List.of(
+                                        line.replace(" " + NEW, ""),
+                                        line.replace(NEW, "~"),
+                                        line.replace(NEW, "null"))
+                                : List.of(line.replace(NEW, tag.version())));
+        assertThat(Answers.text(scalars(after), field)).contains(NEW);
+        return true;
+    }
+
+    /** By their paths, as the reader of whole files sees them. */
+    private static Map<String, Value> scalars(String text) {
+        Map<String, Value> found = new TreeMap<>();
+        YamlReader.read(text.getBytes(StandardCharsets.UTF_8), YamlLimits.defaults())
+                .forEach(document -> collect("", document.toValue(), found));
+        return found;
+    }
+
+    private static void collect(String path, Value value, Map<String, Value> found) {
+        switch (value) {
+            case Value.Mapping(Map<String, Value> entries) ->
+                    entries.forEach((key, each) ->
+                            collect(path.isEmpty() ? key : path + "." + key, each, found));
+            case Value.Sequence(List<Value> elements) ->
+                    IntStream.range(0, elements.size())
+                            .forEach(at -> collect(path + "[" + at + "]", elements.get(at), found));
+            default -> found.put(path, value);
+        }
+    }
+}
