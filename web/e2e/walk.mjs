@@ -5,9 +5,9 @@
 //   it is signed in already)
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import { commit } from './repository.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -28,15 +28,6 @@ function myrctl(...args) {
   const command = spawn(program, [...first, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
   command.stdout.on('data', (text) => terminal.push(...String(text).trimEnd().split('\n')));
   return new Promise((resolve) => command.on('close', resolve));
-}
-
-/** @param {string} from @param {string} to */
-function commit(from, to) {
-  const file = join(process.env.REPOSITORY ?? '', 'fleets/fleets.yaml');
-  const text = readFileSync(file, 'utf8');
-  assert.ok(text.includes(from), `${from} is in the repository`);
-  writeFileSync(`${file}.part`, text.replaceAll(from, to));
-  renameSync(`${file}.part`, file);
 }
 
 /** @param {Page} page @param {string} name */

@@ -67,6 +67,12 @@ public final class DevServer implements AutoCloseable {
      * are.
      */
     public static DevServer withFleet(Path gitops, Path state, int agents, Path profile) {
+        return withFleet(gitops, state, agents, profile, Map.of());
+    }
+
+    /** The same with settings in the environment. */
+    public static DevServer withFleet(
+            Path gitops, Path state, int agents, Path profile, Map<String, String> environment) {
         letPostgresIn(state);
         return new DevServer(
                 launch(
@@ -80,7 +86,8 @@ public final class DevServer implements AutoCloseable {
                                 "--agents",
                                 Integer.toString(agents),
                                 "--profile",
-                                profile.toString())));
+                                profile.toString()),
+                        environment));
     }
 
     /** As {@link #withFleet(Path, Path, int)}, with a file of settings. */
