@@ -11,7 +11,7 @@ const { browser, page } = await openBrowser();
 page.setDefaultTimeout(300_000);
 await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
 await page.goto(`${settings.baseUrl}/install`);
-await page.getByLabel('User name').fill(settings.username);
+await page.getByLabel('Username').fill(settings.username);
 await page.getByLabel('Password').fill(settings.password);
 await page.getByRole('button', { name: 'Sign in', exact: true }).click();
 
@@ -20,15 +20,15 @@ page.on('request', (request) => {
     problems.push(`the token was sent to ${new URL(request.url()).pathname}`);
   }
 });
-await page.getByLabel('Type of the site').fill('edge');
-await page.getByLabel('Id of the site').fill('0042');
+await page.getByLabel('Site type').fill('edge');
+await page.getByLabel('Site ID').fill('0042');
 await page.getByRole('button', { name: 'New token' }).click();
 await page.getByRole('button', { name: 'Show the command' }).click();
 await page.getByRole('button', { name: 'Copy the command' }).click();
 writeFileSync(file, await page.evaluate(() => navigator.clipboard.readText()), { mode: 0o600 });
 console.log('copied');
 
-const arrivals = page.getByRole('list', { name: 'Hosts that have arrived' });
+const arrivals = page.getByRole('list', { name: 'Connected hosts' });
 await arrivals.getByRole('link', { name: hostName }).waitFor();
 await arrivals.getByText('fleet hosts, collector').waitFor();
 await examine(page, 'add-host');
