@@ -140,7 +140,8 @@ function Row({ token, fact, onRevoke }: { token: Token; fact: string; onRevoke: 
           )}
         </span>
         <span>
-          last used <Time at={token.lastUsedAt} />
+          {token.lastUsedAt && 'last used '}
+          <Time at={token.lastUsedAt} absent="never used" />
         </span>
       </div>
       <div className={styles.actions}>

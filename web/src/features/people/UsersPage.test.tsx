@@ -40,6 +40,16 @@ describe('people', () => {
     );
   });
 
+  it('opens the history of one person', async () => {
+    const api = await startApi();
+    renderPage(<UsersPage />, '/users');
+    fireEvent.click(await screen.findByRole('button', { name: 'History of Dora Okafor' }));
+    await screen.findByRole('link', { name: 'Open in the audit log' });
+    await waitFor(() =>
+      expect(api.requests).toContain('GET /audit?targetType=user&targetId=dora&limit=20'),
+    );
+  });
+
   it('says why the last administrator stays', async () => {
     await startApi();
     rememberCsrfToken((await get('/auth/me')).csrfToken);
