@@ -2,6 +2,9 @@ package dev.myriarch.preview;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.auth.Principal;
+import dev.myriarch.auth.Rights;
+import dev.myriarch.auth.Role;
 import dev.myriarch.base.MyriarchException;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.gitops.RepositorySource;
@@ -46,15 +49,17 @@ class OnePlanPgTest {
 
     private void plan() throws Exception {
         Operation operation = Operation.PLAN_GIT_OPS_REVISION;
-        plan.orElseThrow()
-                .handle(
-                        new FakeRequest(
-                                        new Route(
-                                                operation.method(),
-                                                operation.pattern(),
-                                                operation.operationId(),
-                                                operation.permission()))
-                                .withJson("{\"branch\":\"next\"}"));
+        FakeRequest request =
+                new FakeRequest(
+                                new Route(
+                                        operation.method(),
+                                        operation.pattern(),
+                                        operation.operationId(),
+                                        operation.permission()))
+                        .withJson("{\"branch\":\"next\"}");
+        Rights rights = Rights.everywhere(Role.OPERATOR);
+        request.attribute(Principal.class, new Principal("user:1", "Alice", rights));
+        plan.orElseThrow().handle(request);
     }
 
     @Test
