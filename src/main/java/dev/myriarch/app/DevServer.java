@@ -180,6 +180,7 @@ final class DevServer implements AutoCloseable {
             DatabaseUrl url =
                     database(options.config())
                             .orElseGet(() -> embedded(options, components, databaseEnded));
+
             new Migrations(url, clock).prepare(options.config().database().migrateOnStart());
             return components.add("database pool", new PooledDatabase(url, pool));
         } catch (EmbeddedPostgresException | SchemaException | DatabaseException e) {
@@ -198,12 +199,13 @@ final class DevServer implements AutoCloseable {
 
     private static DatabaseUrl embedded(
             DevOptions options, Components components, Runnable databaseEnded) {
+        int port = options.config().dev().postgresPort();
         EmbeddedPostgres postgres =
                 options.state()
                         .map(state ->
                                 EmbeddedPostgres.persistent(
-                                        state.resolve("postgres"), System.getenv()))
-                        .orElseGet(() -> EmbeddedPostgres.ephemeral(System.getenv()));
+                                        state.resolve("postgres"), System.getenv(), port))
+                        .orElseGet(() -> EmbeddedPostgres.ephemeral(System.getenv(), port));
         components.add("PostgreSQL", postgres);
         postgres.onUnexpectedEnd(databaseEnded);
         return postgres.url();

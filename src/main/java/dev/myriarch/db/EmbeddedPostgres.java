@@ -41,17 +41,19 @@ public final class EmbeddedPostgres implements AutoCloseable {
      * Starts a server whose data stay in {@code folder} from one start to the next.
      *
      * @param environment of the process, for the choice of the server programs
+     * @param port 0 for any free port
      * @throws EmbeddedPostgresException if another process uses the folder or the server fails
      */
-    public static EmbeddedPostgres persistent(Path folder, Map<String, String> environment) {
+    public static EmbeddedPostgres persistent(
+            Path folder, Map<String, String> environment, int port) {
         requirePosix();
-        return start(Kind.PERSISTENT, folder, environment);
+        return start(Kind.PERSISTENT, folder, environment, port);
     }
 
     /** Starts a server with fresh data that are deleted at the end. */
-    public static EmbeddedPostgres ephemeral(Map<String, String> environment) {
+    public static EmbeddedPostgres ephemeral(Map<String, String> environment, int port) {
         requirePosix();
-        return start(Kind.EPHEMERAL, ServerFolder.newEphemeral(), environment);
+        return start(Kind.EPHEMERAL, ServerFolder.newEphemeral(), environment, port);
     }
 
     private static void requirePosix() {
@@ -67,7 +69,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
         EPHEMERAL
     }
 
-    private static EmbeddedPostgres start(Kind kind, Path path, Map<String, String> environment) {
+    private static EmbeddedPostgres start(
+            Kind kind, Path path, Map<String, String> environment, int port) {
         LocalUser user = LocalUser.detect();
         ServerFolder folder = ServerFolder.open(path, user, kind == Kind.EPHEMERAL);
         boolean started = false;
@@ -77,7 +80,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                             environment, cacheFolder(environment), folder.dataVersion(), user);
             Secret password = folder.initialize(binaries);
             folder.awaitEndOfFormerServer();
-            EmbeddedPostgres server = launch(kind, folder, binaries, user, password);
+            EmbeddedPostgres server = launch(kind, folder, binaries, user, password, port);
             started = true;
             return server;
         } catch (IOException e) {
@@ -107,10 +110,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
             ServerFolder folder,
             PostgresBinaries binaries,
             LocalUser user,
-            Secret password)
+            Secret password,
+            int wantedPort)
             throws IOException {
         for (int attempt = 1; ; attempt++) {
-            int port = freePort();
+            int port = wantedPort == 0 ? freePort() : wantedPort;
             ServerProcess process =
                     ServerProcess.start(
                             user.wrap(command(kind, folder, binaries, port)), folder.log());
@@ -133,7 +137,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 return new EmbeddedPostgres(folder, process, url);
             }
             String tail = ServerProcess.tail(folder.log());
-            if (attempt == PORT_ATTEMPTS || !tail.contains("Address already in use")) {
+            if (wantedPort != 0
+                    || attempt == PORT_ATTEMPTS
+                    || !tail.contains("Address already in use")) {
                 throw new EmbeddedPostgresException(
                         "PostgreSQL did not start on %s; the end of its log: %s"
                                 .formatted(folder.data(), tail));

@@ -49,7 +49,7 @@ final class ScaleDatabase implements AutoCloseable {
 
     private ScaleDatabase(Path folder) {
         this.folder = folder;
-        primary = EmbeddedPostgres.persistent(folder.resolve("primary"), System.getenv());
+        primary = EmbeddedPostgres.persistent(folder.resolve("primary"), System.getenv(), 0);
         open.add(primary);
         url = primary.database(NAME);
         database = new PooledDatabase(url, PATIENT);
@@ -140,7 +140,7 @@ final class ScaleDatabase implements AutoCloseable {
                 copy.resolve("data/postgresql.auto.conf"),
                 "primary_conninfo = 'host=127.0.0.1 port=%s user=%s password=%s'%n"
                         .formatted(port, url.user(), url.password().reveal()));
-        EmbeddedPostgres second = EmbeddedPostgres.persistent(copy, System.getenv());
+        EmbeddedPostgres second = EmbeddedPostgres.persistent(copy, System.getenv(), 0);
         open.add(second);
         standby = Optional.of(second.url());
         return "postgres://%s:%s@%s,%s/%s?target_session_attrs=read-write"

@@ -8,6 +8,8 @@ import dev.myriarch.testing.Skip;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,17 +38,30 @@ class EmbeddedPostgresPgTest {
 
     @Test
     void dataStayFromOneStartToTheNext() {
-        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             write(first.database("myriarch"));
         }
-        try (EmbeddedPostgres second = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres second = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             assertThat(read(second.database("myriarch"))).containsExactly("kept");
         }
     }
 
     @Test
+    void aGivenPortIsUsedAndNoOther() throws IOException {
+        int port;
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = taken.getLocalPort();
+            assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT, port))
+                    .hasMessageContaining("Address already in use");
+        }
+        try (EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, ENVIRONMENT, port)) {
+            assertThat(server.url().hosts()).isEqualTo("127.0.0.1:" + port);
+        }
+    }
+
+    @Test
     void passwordIsPrivateAndNeeded() throws IOException {
-        try (EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             assertThat(
                             PosixFilePermissions.toString(
                                     Files.getPosixFilePermissions(folder.resolve("password"))))
@@ -55,7 +70,7 @@ class EmbeddedPostgresPgTest {
                     .isEqualTo(server.url().password().reveal());
         }
         Files.delete(folder.resolve("password"));
-        assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT))
+        assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0))
                 .isInstanceOf(EmbeddedPostgresException.class)
                 .hasMessageContaining("password")
                 .hasMessageContaining("start afresh");
@@ -63,8 +78,8 @@ class EmbeddedPostgresPgTest {
 
     @Test
     void secondStartOnTheSameFolderIsRefusedAndHarmsNothing() {
-        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
-            assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT))
+        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
+            assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0))
                     .isInstanceOf(EmbeddedPostgresException.class)
                     .hasMessageContaining("in use by another running process");
             write(first.url());
@@ -89,7 +104,7 @@ class EmbeddedPostgresPgTest {
                     Duration.ofSeconds(20),
                     () -> !server.isAlive());
         }
-        try (EmbeddedPostgres again = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres again = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             assertThat(read(again.url())).containsExactly("kept");
         }
     }
@@ -112,7 +127,7 @@ class EmbeddedPostgresPgTest {
 
         public static void main(String[] arguments) throws IOException {
             Path folder = Path.of(arguments[0]);
-            EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, ENVIRONMENT);
+            EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0);
             write(server.url());
             Path processFile = folder.resolve("data/postmaster.pid");
             System.out.println("ready " + Files.readAllLines(processFile).getFirst());
@@ -124,12 +139,12 @@ class EmbeddedPostgresPgTest {
 
     @Test
     void processFileThatNamesAnotherProcessIsIgnored() throws IOException {
-        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             write(first.url());
         }
         Files.writeString(
                 folder.resolve("data/postmaster.pid"), ProcessHandle.current().pid() + "\n");
-        try (EmbeddedPostgres again = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres again = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             assertThat(read(again.url())).containsExactly("kept");
         }
     }
@@ -138,7 +153,7 @@ class EmbeddedPostgresPgTest {
     void interruptedCreationStartsAfresh() throws IOException {
         Files.createDirectories(folder.resolve("data.new/base"));
         Files.createDirectories(folder.resolve("data"));
-        try (EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             write(server.url());
             assertThat(folder.resolve("data.new")).doesNotExist();
         }
@@ -146,11 +161,11 @@ class EmbeddedPostgresPgTest {
 
     @Test
     void serverThatCannotStartShowsTheEndOfItsLog() throws IOException {
-        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             write(first.url());
         }
         Files.writeString(folder.resolve("data/postgresql.conf"), "no_such_setting = 1\n");
-        assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT))
+        assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0))
                 .isInstanceOf(EmbeddedPostgresException.class)
                 .hasMessageContaining("did not start")
                 .hasMessageContaining("no_such_setting");
@@ -158,7 +173,7 @@ class EmbeddedPostgresPgTest {
 
     @Test
     void ephemeralDataAreGoneAtTheEnd() {
-        EmbeddedPostgres server = EmbeddedPostgres.ephemeral(ENVIRONMENT);
+        EmbeddedPostgres server = EmbeddedPostgres.ephemeral(ENVIRONMENT, 0);
         write(server.url());
         Path data;
         try (PooledDatabase database = new PooledDatabase(server.url(), PoolOptions.DEFAULT)) {
@@ -176,11 +191,11 @@ class EmbeddedPostgresPgTest {
 
     @Test
     void dataOfAnotherMajorVersionNeedThatVersion() throws IOException {
-        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT)) {
+        try (EmbeddedPostgres first = EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0)) {
             write(first.url());
         }
         Files.writeString(folder.resolve("data/PG_VERSION"), "99\n");
-        assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT))
+        assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, ENVIRONMENT, 0))
                 .isInstanceOf(EmbeddedPostgresException.class)
                 .hasMessageContaining("99");
     }
@@ -189,7 +204,7 @@ class EmbeddedPostgresPgTest {
     void folderWithoutProgramsIsRefused() {
         Map<String, String> environment = new HashMap<>(ENVIRONMENT);
         environment.put(PostgresBinaries.FOLDER_VARIABLE, parent.toString());
-        assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, environment))
+        assertThatThrownBy(() -> EmbeddedPostgres.persistent(folder, environment, 0))
                 .isInstanceOf(EmbeddedPostgresException.class)
                 .hasMessageContaining(PostgresBinaries.FOLDER_VARIABLE)
                 .hasMessageContaining("holds no runnable postgres");
@@ -216,7 +231,7 @@ class EmbeddedPostgresPgTest {
                         PostgresBinaries.find(environment, cache, OptionalInt.empty(), user)
                                 .majorVersion())
                 .isEqualTo(18);
-        try (EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, environment)) {
+        try (EmbeddedPostgres server = EmbeddedPostgres.persistent(folder, environment, 0)) {
             write(server.url());
             assertThat(read(server.url())).containsExactly("kept");
         }

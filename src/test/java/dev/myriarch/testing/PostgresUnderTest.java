@@ -41,7 +41,8 @@ public final class PostgresUnderTest implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         Path folder = parent.resolve("postgres");
-        return new PostgresUnderTest(folder, EmbeddedPostgres.persistent(folder, System.getenv()));
+        return new PostgresUnderTest(
+                folder, EmbeddedPostgres.persistent(folder, System.getenv(), 0));
     }
 
     /** Address that stays the same. */
@@ -75,7 +76,7 @@ public final class PostgresUnderTest implements AutoCloseable {
 
     /** Starts it again with the same data. */
     public void start() {
-        EmbeddedPostgres started = EmbeddedPostgres.persistent(folder, System.getenv());
+        EmbeddedPostgres started = EmbeddedPostgres.persistent(folder, System.getenv(), 0);
         server = started;
         address.setTarget(port(started.url()));
     }

@@ -133,7 +133,7 @@ public final class TestDatabase implements AutoCloseable {
             if (!dsn.isEmpty()) {
                 return new Server(DatabaseUrl.parse(dsn));
             }
-            EmbeddedPostgres postgres = EmbeddedPostgres.ephemeral(System.getenv());
+            EmbeddedPostgres postgres = EmbeddedPostgres.ephemeral(System.getenv(), 0);
             Runtime.getRuntime().addShutdownHook(new Thread(postgres::close));
             return new Server(postgres.url());
         }
