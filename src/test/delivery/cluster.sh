@@ -64,8 +64,10 @@ END
 start_names() {
   mkdir names
   daemon dnsmasq --no-daemon --conf-file=/dev/null --no-resolv --local=/#/ --hostsdir="$work/names"
-  kubectl get services -A --watch -o jsonpath='{.spec.clusterIP} {.metadata.name}.{.metadata.namespace}{"\n"}' |
-    while read -r ip name; do echo "$ip $name.svc.cluster.local" >"names/$name"; done &
+  # The API server ends a watch after half an hour.
+  while kubectl get services -A --watch -o jsonpath='{.spec.clusterIP} {.metadata.name}.{.metadata.namespace}{"\n"}'; do
+    continue
+  done | while read -r ip name; do echo "$ip $name.svc.cluster.local" >"names/$name"; done &
 }
 
 add_volumes() {

@@ -99,8 +99,11 @@ compose_up() {
   cp -R "$root/deploy/compose" deploy
   cp -R "$root/examples/quickstart" examples
   began=$SECONDS
-  follow containers.md 2 >composed 2>compose.log || fail "$(tail compose.log)"
+  follow containers.md 2 >compose.log 2>&1 || fail "$(tail compose.log)"
   echo "healthy after $((SECONDS - began)) s, at a load of $(cut -d' ' -f1 /proc/loadavg)"
+  # It answers a moment before it prints how to sign in.
+  await "the server has said all" mentions "ready in" docker compose -p myriarch logs myriarch
+  docker compose -p myriarch logs myriarch >composed
   password=$(sed -n 's/.*password: //p' composed)
   sign_in "$(sed -n 's/.*| url: //p' composed)" "{\"username\": \"admin\", \"password\": \"$password\"}" dev-login
   await "the fleet is there" prints 23 api '/agents?configSync=in_sync' .total
