@@ -26,7 +26,7 @@ services:
       interval: 10s
       timeout: 30s # longer than that of the check, which then says what is wrong
       retries: 3
-      start_period: 60s
+      start_period: 3m # for a busy machine; the first success ends it
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]

@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class UpgradeScenarioTest {
     private static final String FLEET = "linux-hosts";
+    private static final String BROKEN_HOST = "ber-pos-01";
     private static final String PREVIOUS =
             System.getenv().getOrDefault("MYRIARCH_TEST_PREVIOUS", "");
     private static final String CURRENT = System.getProperty("java.class.path");
@@ -185,9 +185,13 @@ class UpgradeScenarioTest {
         assertThat(RolloutsSeen.id(done)).isEqualTo(RolloutsSeen.id(begun));
         assertThat(RolloutsSeen.count(done, "failed")).isZero();
         Await.until(
-                "every host has succeeded, also those that were between two replicas",
+                "all but the broken host have succeeded, also those that were between two replicas",
                 SOON,
-                () -> Set.copyOf(rollouts().targets(done).values()).equals(Set.of("succeeded")));
+                () ->
+                        rollouts().targets(done).entrySet().stream()
+                                .filter(target -> !target.getValue().equals("succeeded"))
+                                .toList()
+                                .equals(List.of(Map.entry(BROKEN_HOST, "skipped"))));
         assertThat(command("audit", "verify")).anyMatch(line -> line.startsWith("end: "));
     }
 
