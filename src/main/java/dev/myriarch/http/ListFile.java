@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A list of any length as a file, which is made while it is sent. */
@@ -24,6 +25,12 @@ public final class ListFile {
 
     /** Also what separates cells where a spreadsheet has other habits. */
     private static final String QUOTED = ",;\t\"\r\n";
+
+    /**
+     * A spreadsheet that splits at semicolons or tabs finds our quotes in the middle of a cell and
+     * ignores them, so a new cell can begin inside a text.
+     */
+    private static final Pattern INNER_FORMULA = Pattern.compile("[;\t\r\n](?=[\" ]*+[-=+@＝＋－＠])");
 
     /** Items that are read at once: little memory, and few statements. */
     public static final int PIECE = 500;
@@ -110,12 +117,13 @@ public final class ListFile {
             case Value.Null _ -> "";
             case Value.Text(String text) -> quoted(harmless(text));
             case Value.Int _, Value.Decimal _, Value.Bool _ -> Json.write(value);
-            case Value.Sequence _, Value.Mapping _ -> quoted(Json.write(value));
+            case Value.Sequence _, Value.Mapping _ -> quoted(harmless(Json.write(value)));
         };
     }
 
     private static String harmless(String text) {
-        return !text.isEmpty() && FORMULA.indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
+        String safe = INNER_FORMULA.matcher(text).replaceAll("$0'");
+        return !safe.isEmpty() && FORMULA.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
     }
 
     private static String quoted(String text) {

@@ -29,6 +29,14 @@ final class ListFileTest {
         assertThat(line(Value.of(text))).isEqualTo(",'" + text + ",end\r\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"x;=1+1;", "x\t@A1", "x\n-1+1", "x;\"=1", "x; +1"})
+    void noCellIsAFormulaWhereSemicolonsOrTabsSeparate(String text) {
+        String lines = line(Value.of(text)) + line(Value.ofTexts(Map.of("label", text)));
+
+        assertThat(lines.split("[;\t\r\n]")).noneMatch(cell -> cell.matches("[\" ]*[-=+@].*"));
+    }
+
     @Test
     void piecesKeepTheOrderSkipWhatIsGoneAndStopWhenAccessEnds() {
         List<String> keys =
@@ -50,9 +58,9 @@ final class ListFileTest {
 
     @Test
     void whatSeparatesCellsIsQuoted() {
-        assertThat(line(Value.of("\t=1"))).isEqualTo(",\"'\t=1\",end\r\n");
-        assertThat(line(Value.of("\r\n=1"))).isEqualTo(",\"'\r\n=1\",end\r\n");
-        assertThat(line(Value.of("x;=1"))).isEqualTo(",\"x;=1\",end\r\n");
+        assertThat(line(Value.of("\t=1"))).isEqualTo(",\"'\t'=1\",end\r\n");
+        assertThat(line(Value.of("\r\n=1"))).isEqualTo(",\"'\r\n'=1\",end\r\n");
+        assertThat(line(Value.of("x;y"))).isEqualTo(",\"x;y\",end\r\n");
         assertThat(line(Value.of("a \"b\", c"))).isEqualTo(",\"a \"\"b\"\", c\",end\r\n");
         assertThat(line(Value.ofTexts(Map.of("k", "v"))))
                 .isEqualTo(",\"{\"\"k\"\":\"\"v\"\"}\",end\r\n");
