@@ -64,7 +64,15 @@ public final class ApiTokenStorePg implements ApiTokenStore {
             """;
 
     private static final String REVOKE =
-            "UPDATE api_tokens SET revoked_at = ? WHERE id = ? AND revoked_at IS NULL";
+            """
+            WITH RECURSIVE family AS (
+              SELECT id FROM api_tokens WHERE id = ? AND revoked_at IS NULL
+              UNION
+              SELECT t.id FROM family f JOIN api_tokens t ON t.created_by = 'token:' || f.id
+            )
+            UPDATE api_tokens SET revoked_at = ?
+            WHERE id IN (SELECT id FROM family) AND revoked_at IS NULL
+            """;
 
     private static final String INSERT =
             """
@@ -121,7 +129,7 @@ public final class ApiTokenStorePg implements ApiTokenStore {
 
     @Override
     public boolean revoke(UUID id, Instant now) {
-        return jdbc.update(REVOKE, parameters -> parameters.instant(now).uuid(id)) == 1;
+        return jdbc.update(REVOKE, parameters -> parameters.uuid(id).instant(now)) > 0;
     }
 
     @Override

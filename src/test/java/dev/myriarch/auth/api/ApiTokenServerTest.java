@@ -165,6 +165,10 @@ final class ApiTokenServerTest {
 
         assertThat(use(secret)).isEqualTo(401);
         assertThat(use(child)).isEqualTo(401);
+        assertThat(new ApiTokenStorePg(DATABASE.database()).list())
+                .filteredOn(each -> each.token().revokedAt().isPresent())
+                .extracting(each -> each.token().name())
+                .containsExactlyInAnyOrder("ci", "job");
         assertThat(revoke(field(first, "id"))).as("again").isEqualTo(204);
         assertThat(revoke(new UUID(0, 1).toString())).isEqualTo(404);
         assertThat(server.get(PATH, admin).body())
