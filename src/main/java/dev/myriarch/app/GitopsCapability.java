@@ -12,6 +12,7 @@ import dev.myriarch.gitops.SyncOutcome;
 import dev.myriarch.gitops.api.FileAddress;
 import dev.myriarch.gitops.api.GitopsHandlers;
 import dev.myriarch.gitops.api.WebhookHandler;
+import dev.myriarch.gitops.pg.GitopsStorePg;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.system.pg.KeyValueStorePg;
 import java.time.Duration;
@@ -59,7 +60,11 @@ final class GitopsCapability implements Capability {
                                         settings.gitops().path()),
                                 settings.gitops().longestPause()),
                         core.bus(),
-                        new AuditLogPg(core.database()),
+                        core.database()
+                                .transactions(transaction ->
+                                        new GitopsHandlers.Stores(
+                                                new GitopsStorePg(transaction),
+                                                new AuditLogPg(transaction))),
                         core.clock());
         this.webhook =
                 new WebhookHandler(

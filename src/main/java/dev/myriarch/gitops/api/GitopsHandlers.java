@@ -1,10 +1,12 @@
 package dev.myriarch.gitops.api;
 
 import dev.myriarch.audit.AuditAction;
+import dev.myriarch.audit.AuditEvent;
 import dev.myriarch.audit.AuditLog;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
+import dev.myriarch.base.Transactions;
 import dev.myriarch.base.Value;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.cluster.EventBus;
@@ -46,8 +48,11 @@ public final class GitopsHandlers {
     private final GitopsStore gitops;
     private final Source source;
     private final EventBus bus;
-    private final AuditLog audit;
+    private final Transactions<Stores> transactions;
     private final InstantSource clock;
+
+    /** The stores of one transaction. */
+    public record Stores(GitopsStore gitops, AuditLog audit) {}
 
     /**
      * The repository that is synced.
@@ -74,13 +79,13 @@ public final class GitopsHandlers {
             GitopsStore gitops,
             Source source,
             EventBus bus,
-            AuditLog audit,
+            Transactions<Stores> transactions,
             InstantSource clock) {
         this.active = active;
         this.gitops = gitops;
         this.source = source;
         this.bus = bus;
-        this.audit = audit;
+        this.transactions = transactions;
         this.clock = clock;
     }
 
@@ -175,7 +180,11 @@ public final class GitopsHandlers {
     /** The leader syncs, wherever it is; the answer does not wait for it. */
     private ApiResponse sync(ApiRequest request) {
         requireSyncs();
-        record(request, AuditAction.SYNC, true, Value.emptyMapping());
+        AuditEvent event = event(request, AuditAction.SYNC, true, Value.emptyMapping());
+        transactions.run(stores -> {
+            stores.audit().record(event);
+            return event;
+        });
         return askForSync();
     }
 
@@ -190,15 +199,18 @@ public final class GitopsHandlers {
     private ApiResponse confirm(ApiRequest request) throws IOException {
         requireSyncs();
         String revision = GitOpsConfirmationDto.read(request.json()).revision();
-        boolean confirmed = gitops.confirm(revision, clock.instant());
-        record(
-                request,
-                AuditAction.CONFIRM_REVISION,
-                confirmed,
+        Value.Mapping details =
                 Value.ofTexts(
                         Map.of(
                                 "revision",
-                                revision.substring(0, Math.min(LONGEST, revision.length())))));
+                                revision.substring(0, Math.min(LONGEST, revision.length()))));
+        boolean confirmed =
+                transactions.run(stores -> {
+                    boolean waited = stores.gitops().confirm(revision, clock.instant());
+                    stores.audit()
+                            .record(event(request, AuditAction.CONFIRM_REVISION, waited, details));
+                    return waited;
+                });
         if (!confirmed) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
@@ -207,16 +219,11 @@ public final class GitopsHandlers {
         return askForSync();
     }
 
-    private void record(
+    private AuditEvent event(
             ApiRequest request, AuditAction action, boolean success, Value.Mapping details) {
         Principal principal = request.required(Principal.class);
-        audit.record(
-                action.event(
-                        clock.instant(),
-                        principal.reference(),
-                        source.description(),
-                        success,
-                        details));
+        return action.event(
+                clock.instant(), principal.reference(), source.description(), success, details);
     }
 
     private ApiResponse askForSync() {

@@ -193,7 +193,11 @@ final class GitFaultsServerTest {
                                 Optional.empty(),
                                 Optional.of(ENOUGH)),
                         bus,
-                        new AuditLogPg(database.database()),
+                        database.database()
+                                .transactions(transaction ->
+                                        new GitopsHandlers.Stores(
+                                                new GitopsStorePg(transaction),
+                                                new AuditLogPg(transaction))),
                         InstantSource.system());
         api = ApiServer.start(handlers.handlers(), List.of(signedIn));
     }

@@ -79,7 +79,11 @@ final class GitopsServerTest {
                             Optional.of("https://git.example/{commit}/{path}"),
                             Optional.of(Duration.ofMinutes(10))),
                     bus,
-                    new AuditLogPg(database.database()),
+                    database.database()
+                            .transactions(transaction ->
+                                    new GitopsHandlers.Stores(
+                                            new GitopsStorePg(transaction),
+                                            new AuditLogPg(transaction))),
                     new SettableClock(NOW));
 
     private ApiServer server;
@@ -250,6 +254,31 @@ final class GitopsServerTest {
                 .containsExactly(
                         "user:1 gitops.confirm repository https://git.example/fleet.git failure",
                         "user:1 gitops.confirm repository https://git.example/fleet.git success");
+    }
+
+    @Test
+    void nothingIsConfirmedWithoutItsAuditEvent() throws Exception {
+        Issue issue =
+                new Issue(
+                        "confirmation_needed",
+                        Issue.Severity.ERROR,
+                        "deletes all",
+                        "",
+                        0,
+                        0,
+                        "",
+                        "");
+        store.recordInvalid("ccc", List.of(issue), NOW);
+        int _ =
+                database.database()
+                        .update(
+                                "ALTER TABLE audit_events ADD CHECK (result <> 'success') NOT VALID",
+                                Jdbc.Binder.NONE);
+
+        assertThat(server.post("/gitops/actions/confirm", "{\"revision\":\"ccc\"}").statusCode())
+                .isEqualTo(500);
+
+        assertThat(store.isConfirmed("ccc")).isFalse();
     }
 
     /** Whatever holds the syncs up: the leader may not be able to tell. */
