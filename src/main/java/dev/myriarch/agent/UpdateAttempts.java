@@ -4,6 +4,7 @@ import dev.myriarch.agent.UpdateAttempt.Phase;
 import dev.myriarch.agent.UpdateAttempt.State;
 import dev.myriarch.agent.UpdateAttempt.Step;
 import dev.myriarch.base.Brand;
+import dev.myriarch.base.Rfc3339;
 import dev.myriarch.base.Value;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -89,7 +90,7 @@ public final class UpdateAttempts {
             return Optional.empty();
         }
         try {
-            return Optional.of(Instant.parse(text));
+            return Optional.of(Rfc3339.parse(text));
         } catch (DateTimeException notATime) {
             return Optional.empty();
         }

@@ -2,13 +2,13 @@ package dev.myriarch.gen;
 
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
+import dev.myriarch.base.Rfc3339;
 import dev.myriarch.base.Secret;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +68,7 @@ final class Decoders {
     static Instant instant(Value value, String path) {
         String text = text().decode(value, path);
         try {
-            return OffsetDateTime.parse(text).toInstant();
+            return Rfc3339.parse(text);
         } catch (DateTimeException notATime) {
             throw invalid(path, "must be a time such as 2026-01-31T12:00:00.000Z");
         }

@@ -3,9 +3,9 @@ package dev.myriarch.audit.api;
 import dev.myriarch.audit.AuditQuery;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
+import dev.myriarch.base.Rfc3339;
 import dev.myriarch.gen.Query;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class AuditQueries {
         return query.text(name)
                 .map(text -> {
                     try {
-                        return OffsetDateTime.parse(text).toInstant();
+                        return Rfc3339.parse(text);
                     } catch (DateTimeParseException notTime) {
                         throw new MyriarchException(
                                 ErrorCode.BAD_REQUEST,

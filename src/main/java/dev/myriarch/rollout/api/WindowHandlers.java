@@ -2,6 +2,7 @@ package dev.myriarch.rollout.api;
 
 import dev.myriarch.auth.Principal;
 import dev.myriarch.base.CoalescedByKey;
+import dev.myriarch.base.Rfc3339;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.Query;
@@ -93,7 +94,7 @@ public final class WindowHandlers {
 
     private static Instant time(String text) {
         try {
-            return Instant.parse(text);
+            return Rfc3339.parse(text);
         } catch (DateTimeException e) {
             throw RolloutQueries.badRequest("at is a time such as 2026-12-17T22:00:00Z");
         }

@@ -184,6 +184,7 @@ final class AuditServerTest {
                 .containsExactly("agent.restart", "fleet.version.select");
         assertThat(page("from=2026-01-31T12:00:00.124Z").total()).isZero();
         assertThat(page("to=2026-01-31T12:00:00.124Z").total()).isEqualTo(4);
+        assertThat(server.get("/audit?from=%2B300000-01-01T00:00:00Z").statusCode()).isEqualTo(400);
         assertThat(server.get("/audit?from=yesterday").body()).contains("2026-01-31T12:00:00Z");
     }
 
