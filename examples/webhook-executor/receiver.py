@@ -9,6 +9,7 @@ import hmac
 import http.server
 import json
 import os
+import re
 import subprocess
 import sys
 import threading
@@ -39,6 +40,10 @@ def is_new(target):
 
 
 def update(target, version):
+    # Agents name themselves, and ssh would take "-oProxyCommand=..." for an option.
+    if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]*", target["hostname"]):
+        print(f"not a host name: {target['hostname']!r}", file=sys.stderr)
+        return
     # One text, because several threads print.
     line = f"update {target['hostname']} {target['currentVersion']} -> {version}\n"
     print(line, end="", flush=True)

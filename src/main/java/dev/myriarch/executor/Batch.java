@@ -1,5 +1,6 @@
 package dev.myriarch.executor;
 
+import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +43,14 @@ record Batch(Order order, List<Update> updates) {
             Objects.requireNonNull(distribution, "distribution");
             Objects.requireNonNull(version, "version");
             Objects.requireNonNull(parameters, "parameters");
+        }
+
+        /**
+         * On the way back it is whatever the agent reported, and receivers put it into commands and
+         * addresses.
+         */
+        boolean hasVersionNumber() {
+            return SemanticVersion.parse(version).isPresent();
         }
     }
 

@@ -143,6 +143,11 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
 
     private static Map<AgentId, Answer> ask(
             Launcher launcher, Batch batch, List<Effect.Update> part) throws InterruptedException {
+        if (!batch.order().hasVersionNumber()) {
+            return failed(
+                    part,
+                    "what the collector reported before is not a version number; change it back by hand");
+        }
         try {
             return batch.updates().isEmpty() ? Map.of() : launcher.start(batch);
         } catch (LaunchException e) {
@@ -246,7 +251,7 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
                 Map<AgentId, String> references = new HashMap<>();
                 part.forEach(each ->
                         references.put(each.agent(), updates.references().getOrDefault(each, "")));
-                if (!batch.updates().isEmpty()) {
+                if (!batch.updates().isEmpty() && batch.order().hasVersionNumber()) {
                     launcher.cancel(batch, references);
                 }
             }

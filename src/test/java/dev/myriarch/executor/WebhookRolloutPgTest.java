@@ -98,6 +98,29 @@ class WebhookRolloutPgTest {
     }
 
     @Test
+    void whatAnAgentCallsItsVersionIsNotOrderedOnTheWayBack() {
+        lab.report(2, "0.149.0/../../evil; id");
+        start(1);
+        lab.awaitStates("host-1 in_progress", "host-2 in_progress");
+        lab.report(1, "0.149.1");
+        lab.report(2, "0.149.1");
+
+        lab.act(OperatorAction.ROLLBACK);
+        lab.await(
+                "both were dealt with",
+                rollout ->
+                        lab.targetsOf(rollout).stream()
+                                .allMatch(
+                                        each -> each.observations().returningSince().isPresent()));
+
+        assertThat(calls)
+                .extracting(call -> body(call).text("toVersion"))
+                .containsOnly("0.149.1", "0.149.0");
+        assertThat(lab.targetsOf(lab.rollout()))
+                .anyMatch(each -> each.state().message().contains("not a version number"));
+    }
+
+    @Test
     void aNewLeaderRepeatsACallWithTheSameIdentity() throws Exception {
         receiver.isSlow = true;
         start(2);
