@@ -4,6 +4,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.gen.GitOpsPlanFileDto;
 import dev.myriarch.gen.GitOpsPlanRequestDto;
 import dev.myriarch.gen.Operation;
+import dev.myriarch.gitops.Issue;
 import dev.myriarch.gitops.RepositoryFile;
 import dev.myriarch.gitops.RepositorySource;
 import dev.myriarch.myrctl.remote.Server;
@@ -89,6 +90,17 @@ final class PlanCommand implements Callable<Integer> {
                 RepositoryFiles.read(
                         surroundings,
                         Optional.ofNullable(folder).orElseGet(surroundings::repository));
+        // Such files are not sent, so the server would call a revision valid that it refuses later.
+        for (Issue issue : content.issues()) {
+            if (issue.isError()) {
+                throw CommandException.negative(
+                        "the repository is not valid: "
+                                + Answers.plain(
+                                        issue.file().isEmpty()
+                                                ? issue.message()
+                                                : issue.file() + ": " + issue.message()));
+            }
+        }
         List<GitOpsPlanFileDto> files = new ArrayList<>();
         for (RepositoryFile file : content.files()) {
             String text =

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 /** A plan as people read it: first what is lost, then fleet by fleet what changes and how. */
 final class PlanText {
     private static final int SHORT_REVISION = 12;
+    private static final String LEFT_OUT =
+            "\nThe diff is too long for a comment; `myrctl plan` shows it.\n";
 
     private PlanText() {}
 
@@ -37,29 +39,57 @@ final class PlanText {
     static String markdown(Value plan, boolean withLines) {
         StringBuilder out = new StringBuilder("<!-- myrctl:plan -->\n### ");
         out.append(Markdown.escaped(sum(plan))).append('\n');
-        for (String line : warnings(plan)) {
-            out.append("\n> ⚠️ ").append(Markdown.escaped(line)).append('\n');
-        }
+        out.append(
+                fitting(
+                        warnings(plan).stream()
+                                .map(line -> "\n> ⚠️ " + Markdown.escaped(line) + "\n")
+                                .toList(),
+                        Markdown.COMMENT_LIMIT / 3,
+                        "warnings"));
         List<Value> fleets = Fields.list(plan, "fleets");
-        for (int index = 0; index < fleets.size(); index++) {
-            StringBuilder block = new StringBuilder();
-            Value fleet = fleets.get(index);
-            block.append("\n**").append(Markdown.escaped(title(fleet))).append("**\n\n");
-            details(fleet)
-                    .forEach(
-                            line -> block.append("- ").append(Markdown.escaped(line)).append('\n'));
-            for (Value change : withLines ? Fields.list(fleet, "changes") : List.<Value>of()) {
-                block.append(
-                        "\n<details><summary>%s</summary>\n\n%s\n</details>\n"
-                                .formatted(agents(change), Markdown.fenced("diff", lines(change))));
+        // Diffs get the room that is left when every fleet is named.
+        int room = Markdown.COMMENT_LIMIT - out.length();
+        int spare =
+                room
+                        - fleets.stream()
+                                .mapToInt(each -> summary(each).length() + LEFT_OUT.length())
+                                .sum();
+        List<String> blocks = new ArrayList<>();
+        for (Value fleet : fleets) {
+            String diffs = withLines ? diffs(fleet) : "";
+            boolean fits = diffs.isEmpty() || diffs.length() <= spare;
+            spare -= fits ? diffs.length() : 0;
+            blocks.add(summary(fleet) + (fits ? diffs : LEFT_OUT));
+        }
+        return out.append(fitting(blocks, room, "fleets")).toString();
+    }
+
+    /** As many blocks as there is room for, and the number of the others. */
+    private static String fitting(List<String> blocks, int room, String what) {
+        StringBuilder out = new StringBuilder();
+        for (int index = 0; index < blocks.size(); index++) {
+            if (out.length() + blocks.get(index).length() > room) {
+                return out + "\n… and %d more %s.\n".formatted(blocks.size() - index, what);
             }
-            if (out.length() + block.length() > Markdown.COMMENT_LIMIT) {
-                out.append("\n… and %d more fleets.\n".formatted(fleets.size() - index));
-                break;
-            }
-            out.append(block);
+            out.append(blocks.get(index));
         }
         return out.toString();
+    }
+
+    private static String summary(Value fleet) {
+        return details(fleet).stream()
+                .map(line -> "- " + Markdown.escaped(line) + "\n")
+                .collect(
+                        Collectors.joining(
+                                "", "\n**" + Markdown.escaped(title(fleet)) + "**\n\n", ""));
+    }
+
+    private static String diffs(Value fleet) {
+        return Fields.list(fleet, "changes").stream()
+                .map(change ->
+                        "\n<details><summary>%s</summary>\n\n%s\n</details>\n"
+                                .formatted(agents(change), Markdown.fenced("diff", lines(change))))
+                .collect(Collectors.joining());
     }
 
     private static List<String> warnings(Value plan) {

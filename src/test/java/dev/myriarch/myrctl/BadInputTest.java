@@ -34,6 +34,20 @@ final class BadInputTest {
         }
     }
 
+    @Test
+    void noPlanIsMadeOfAFolderWithoutTheFileThatTheServerWouldRefuse() {
+        CommandRun.write(folder, "huge.yaml", "#".repeat(5 << 20));
+
+        CommandRun run =
+                CommandRun.in(
+                        folder,
+                        Map.of("MYRCTL_SERVER", "http://127.0.0.1:1", "MYRCTL_TOKEN", "myra_x"),
+                        "plan");
+
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(1);
+        assertThat(run.err()).contains("huge.yaml");
+    }
+
     /** A proxy in front of the server, or somebody else in its place. */
     @ParameterizedTest
     @CsvSource({"200 OK, 2, is this the address", "502 Bad Gateway, 5, the answer is 502"})

@@ -1,0 +1,32 @@
+package dev.myriarch.myrctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.json.Json;
+import java.util.Collections;
+import org.junit.jupiter.api.Test;
+
+/** Plans that are longer than a comment on GitHub may be. */
+final class PlanCommentTest {
+    @Test
+    void neitherManyWarningsNorALongDiffHideWhoChanges() {
+        String issue =
+                "{\"severity\":\"warning\",\"line\":1,\"message\":\"%s\"}"
+                        .formatted("w".repeat(200));
+        String plan =
+                """
+                {"valid": true, "agents": 9, "changed": 9, "issues": [%s], "fleets": [
+                  {"name": "long", "agents": 5, "changed": 5, "changes": [{"agents": 5, "diff": "%s"}]},
+                  {"name": "short", "agents": 4, "changed": 4, "changes": [{"agents": 4, "diff": "+b"}]}]}
+                """
+                        .formatted(
+                                String.join(",", Collections.nCopies(400, issue)),
+                                "+a\\n".repeat(25_000));
+
+        String comment = PlanText.markdown(Json.read(plan), true);
+
+        assertThat(comment.length()).isLessThan(65_536);
+        assertThat(comment)
+                .contains("more warnings", "long: 5 of 5", "too long", "short: 4 of 4", "+b");
+    }
+}
