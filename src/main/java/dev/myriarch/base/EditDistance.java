@@ -30,6 +30,9 @@ public final class EditDistance {
 
     /** One letter more, less or other, or two neighbours exchanged: hardly two names on purpose. */
     public static boolean isSlip(String one, String other) {
+        if (Math.abs(one.length() - other.length()) > 1) {
+            return false;
+        }
         int distance = between(one, other);
         return distance == 1 || (distance == 2 && isExchange(one, other));
     }

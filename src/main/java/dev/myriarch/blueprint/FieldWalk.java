@@ -1,5 +1,6 @@
 package dev.myriarch.blueprint;
 
+import dev.myriarch.base.EditDistance;
 import dev.myriarch.base.GoDuration;
 import dev.myriarch.base.Value;
 import dev.myriarch.blueprint.ComponentFields.Described;
@@ -207,10 +208,17 @@ final class FieldWalk {
         if (isSwitch || key.contains("${") || isFull()) {
             return;
         }
+        boolean isInDoubt = custom || described.precision() == Precision.NEAR;
+        // Keys that are passed over count towards no limit, so they must not cost a whole hint.
+        if (isInDoubt
+                && shape.fields().keySet().stream()
+                        .noneMatch(name -> EditDistance.isSlip(key, name))) {
+            return;
+        }
         FieldHint hint = FieldHint.of(root, shape, key);
         // Another release, or code of the component's own, may take this key. Only that somebody
         // meant another one, and made a slip of the pen, is beyond that doubt.
-        if ((custom || described.precision() == Precision.NEAR) && !hint.isSlip()) {
+        if (isInDoubt && !hint.isSlip()) {
             return;
         }
         String place = path.isEmpty() ? "" : " below " + path;
