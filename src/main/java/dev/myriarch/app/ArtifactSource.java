@@ -140,7 +140,7 @@ final class ArtifactSource {
             return new FollowedRoot(
                     new TufRepository(
                             url,
-                            Optional.empty(),
+                            settings.verify().tufRootFile(),
                             caller(settings.source(), url.toString(), outbound),
                             folder.beside("tuf")),
                     mirror.isEmpty() ? FollowedRoot.AtFirst.BUILT_IN : FollowedRoot.AtFirst.NOTHING,

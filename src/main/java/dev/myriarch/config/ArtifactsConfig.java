@@ -90,6 +90,7 @@ public record ArtifactsConfig(
      * @param certificateOidcIssuer who vouches for the signer
      * @param trustedRootFile empty: it comes from the repository
      * @param tufRepositoryUrl empty: the public Sigstore repository
+     * @param tufRootFile empty: the first root of the public repository
      */
     public record Verify(
             boolean requireChecksum,
@@ -97,7 +98,8 @@ public record ArtifactsConfig(
             String certificateIdentityRegexp,
             String certificateOidcIssuer,
             Optional<Path> trustedRootFile,
-            String tufRepositoryUrl) {
+            String tufRepositoryUrl,
+            Optional<Path> tufRootFile) {
         private static final String RELEASE_WORKFLOW =
                 "^https://github\\.com/open-telemetry/opentelemetry-collector-releases/"
                         + "\\.github/workflows/base-(binary-)?release\\.yaml@refs/tags/"
@@ -111,7 +113,8 @@ public record ArtifactsConfig(
                     section.text(
                             "certificateOidcIssuer", "https://token.actions.githubusercontent.com"),
                     section.path("trustedRootFile"),
-                    section.text("tufRepositoryUrl", ""));
+                    section.text("tufRepositoryUrl", ""),
+                    section.path("tufRootFile"));
         }
     }
 

@@ -292,6 +292,11 @@ final class ConsistencyRules {
                 "artifacts.verify.tufRepositoryUrl",
                 artifacts.verify().tufRepositoryUrl(),
                 problems);
+        problems.addIf(
+                artifacts.verify().tufRootFile().isPresent()
+                        && artifacts.verify().tufRepositoryUrl().isEmpty(),
+                "artifacts.verify.tufRootFile",
+                "needs tufRepositoryUrl, the repository that it belongs to");
         checkUrl("install.bundleSourceBaseUrl", config.install().bundleSourceBaseUrl(), problems);
         checkUrl("releases.githubApiUrl", config.releases().source().githubApiUrl(), problems);
         checkUrl("releases.rawBaseUrl", config.releases().source().rawBaseUrl(), problems);

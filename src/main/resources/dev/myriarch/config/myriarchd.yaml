@@ -167,6 +167,7 @@ artifacts:
     certificateOidcIssuer: https://token.actions.githubusercontent.com  # who vouches for the signer
     trustedRootFile: ""             # trusted_root.json for a server without a network, or of another Sigstore; empty: it is fetched
     tufRepositoryUrl: ""            # where it is fetched, which then has to work; empty: from Sigstore if that can be reached
+    tufRootFile: ""                 # root.json of that repository, for another Sigstore; empty: the public one
 
 install:
   enabled: true                     # false: the routes for new hosts answer 404

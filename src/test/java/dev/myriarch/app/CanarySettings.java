@@ -35,6 +35,7 @@ final class CanarySettings {
                     "auth.oidc.caFile",
                     "auth.oidc.clientCertificateFile",
                     "artifacts.verify.trustedRootFile",
+                    "artifacts.verify.tufRootFile",
                     "outbound.caFile");
 
     /** The only secrets that stand in the settings themselves. */

@@ -12,11 +12,10 @@ import dev.myriarch.sigstore.FollowedRoot;
 import dev.myriarch.sigstore.TrustedRoot;
 import dev.myriarch.sigstore.TufRepository;
 import dev.myriarch.sigstore.Verdict;
-import dev.myriarch.testing.ProcessUnderTest;
-import dev.myriarch.testing.PythonPackages;
 import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.SigningAuthority;
+import dev.myriarch.testing.TufStories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -51,17 +49,7 @@ class TrustedRootServerTest {
 
     @BeforeAll
     static void makeRepositories() {
-        List<String> command =
-                List.of(
-                        PythonPackages.install(TrustedRootServerTest.class).toString(),
-                        "src/test/python/tuf_repositories.py",
-                        stories.toString(),
-                        OLD.writeRoot(stories.resolve("old")).toString(),
-                        NEW.writeRoot(stories.resolve("new")).toString());
-        try (ProcessUnderTest python =
-                ProcessUnderTest.start(command, Path.of("").toAbsolutePath(), Map.of())) {
-            assertThat(python.awaitEnd(Duration.ofMinutes(2))).as("%s", python.errors()).isZero();
-        }
+        TufStories.write(stories, OLD, NEW);
     }
 
     @AfterEach
@@ -246,13 +234,6 @@ class TrustedRootServerTest {
     }
 
     private void serve(String story, String moment) throws IOException {
-        Path repository = stories.resolve(story, moment);
-        try (Stream<Path> all = Files.walk(repository)) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                mirror.replace(
-                        repository.relativize(file).toString(),
-                        Optional.of(Files.readAllBytes(file)));
-            }
-        }
+        TufStories.serve(stories.resolve(story, moment), mirror);
     }
 }

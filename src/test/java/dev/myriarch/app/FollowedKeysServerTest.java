@@ -1,0 +1,109 @@
+package dev.myriarch.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.base.Value;
+import dev.myriarch.json.Json;
+import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.Await;
+import dev.myriarch.testing.QuickstartCopy;
+import dev.myriarch.testing.ReleaseMirror;
+import dev.myriarch.testing.SigningAuthority;
+import dev.myriarch.testing.TestDatabase;
+import dev.myriarch.testing.TufStories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A whole server that learns by TUF whose signatures count. */
+final class FollowedKeysServerTest {
+    private static final String LINUX = "linux/amd64";
+    private static final String READY = "\"signatureVerified\":true";
+    private static final String REFUSED = "does not count";
+
+    @TempDir private Path folder;
+
+    private final TestDatabase database = TestDatabase.create();
+    private final ReleaseMirror releases = ReleaseMirror.start();
+    private final ReleaseMirror keys = ReleaseMirror.start();
+
+    @AfterEach
+    void stop() {
+        keys.close();
+        releases.close();
+        database.close();
+    }
+
+    @Test
+    void newKeysCountWithoutARestartAndOldOnesDoNotComeBackWithOne() throws IOException {
+        SigningAuthority before = new SigningAuthority();
+        SigningAuthority after = new SigningAuthority();
+        TufStories.write(folder, before, after);
+        Path story = folder.resolve("all_keys_rotated_past_an_expired_root");
+        Path settings = settings(story.resolve("root.json"));
+        Path repository = QuickstartCopy.in(folder.resolve("repository")).folder();
+
+        try (DevServer server = ServerInTest.start(settings, repository)) {
+            assertThat(fetch(server, "0.158.0", before)).contains("timestamp.json is not there");
+            TufStories.serve(story.resolve("before"), keys);
+            assertThat(fetch(server, "0.159.0", before)).contains(READY);
+            assertThat(fetch(server, "0.160.0", after)).contains(REFUSED);
+            TufStories.serve(story.resolve("after"), keys);
+            assertThat(fetch(server, "0.161.0", after)).contains(READY);
+        }
+
+        TufStories.serve(story.resolve("before"), keys);
+        keys.replace("2.root.json", Optional.empty());
+        try (DevServer server = ServerInTest.start(settings, repository)) {
+            assertThat(fetch(server, "0.162.0", before)).contains(REFUSED);
+            assertThat(fetch(server, "0.163.0", after)).contains(READY);
+        }
+    }
+
+    private Path settings(Path firstRoot) throws IOException {
+        return Files.writeString(
+                folder.resolve("myriarchd.yaml"),
+                """
+                database: {dsn: "%s"}
+                outbound: {allowedCidrs: [127.0.0.1/32, "::1/128"]}
+                artifacts:
+                  dir: "%s"
+                  sourceBaseUrl: %s
+                  verify: {tufRepositoryUrl: "%s", tufRootFile: "%s"}
+                """
+                        .formatted(
+                                MigrateCommandPgTest.dsn(database.url()),
+                                folder.resolve("artifacts"),
+                                releases.url(),
+                                keys.url(),
+                                firstRoot));
+    }
+
+    /** Releases a version, and returns what the API says of it when the server has tried it. */
+    private String fetch(DevServer server, String version, SigningAuthority signer) {
+        byte[] archive = releases.release(version, LINUX, ReleaseMirror.program(LINUX));
+        releases.replace(
+                ReleaseMirror.asset(version, LINUX) + ".sigstore.json",
+                Optional.of(signer.sign(archive, version)));
+        ApiClient api = new ApiClient(server.url(), server.credentials().apiToken().reveal());
+        String wanted =
+                "{\"distribution\":\"otelcol-contrib\",\"version\":\"%s\",\"platforms\":[\"%s\"]}"
+                        .formatted(version, LINUX);
+        assertThat(api.post("/artifacts/actions/prefetch", wanted)).isEqualTo(202);
+        Value found =
+                Await.present(
+                        "the end of the download",
+                        Duration.ofSeconds(60),
+                        () ->
+                                api.find("/artifacts?version=" + version)
+                                        .filter(list ->
+                                                ApiClient.text(list, "items.0.status")
+                                                        .matches("ready|failed")));
+        return Json.write(found);
+    }
+}
