@@ -17,7 +17,34 @@ prepare_kubernetes() {
   done
   supervisor_image "$upstream-opampsupervisor:0.149.0" | images import -
   collector_image "$upstream-contrib:0.149.0" | images import -
-  kubectl create -f "$definitions" -f "$root/src/test/delivery/route.yaml"
+  [ -z "${MYRIARCH_TEST_CRDS:-}" ] || kubectl create -f "$MYRIARCH_TEST_CRDS"
+  define_kind HTTPRoute gateway.networking.k8s.io
+  define_kind ServiceMonitor monitoring.coreos.com
+  define_kind PrometheusRule monitoring.coreos.com
+  define_kind Route route.openshift.io
+}
+
+# Where the real definition of kind $1 in group $2 is missing, one that takes any fields stands in.
+define_kind() {
+  local plural=${1,,}s
+  ! kubectl get crd "$plural.$2" &>/dev/null || return 0
+  echo "SKIPPED: the fields of $1 are not checked; put its definition into the folder MYRIARCH_TEST_CRDS"
+  kubectl create -f - <<END
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: $plural.$2
+  annotations: {api-approved.kubernetes.io: "unapproved, a stand-in"}
+spec:
+  group: $2
+  names: {kind: $1, plural: $plural}
+  scope: Namespaced
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+END
 }
 
 upgrade_server() { helm -n myriarch upgrade myriarch deploy/charts/myriarch -f values.yaml --wait "$@"; }
