@@ -25,7 +25,7 @@ check_host() {
     *) fail option_invalid "there is no supervisor for the machine $(uname -m)" ;;
   esac
   check_conflicts
-  [ -n "$root" ] || check_folders
+  [ -n "$root" ] || check_folders / /opt /opt/myriarch /etc /etc/myriarch /var /var/lib
 }
 
 # Upstream packages start a collector of their own, beside that of the supervisor.
@@ -45,12 +45,14 @@ check_conflicts() {
   done
 }
 
-# Whoever can change a folder above a program of root can replace the program.
+# Whoever can change a folder above a program of root can replace the program. Some systems have a
+# link for /opt; the mode of a link means nothing.
 check_folders() {
   local folder
-  for folder in / /opt /opt/myriarch /etc /etc/myriarch /var /var/lib; do
-    [ ! -e "$folder" ] || [ -z "$(find "$folder" -maxdepth 0 \( ! -user 0 -o -perm -0002 \))" ] ||
-      fail directory_unsafe "others than root can change $folder: chown root and chmod o-w it"
+  for folder in "$@"; do
+    [ ! -e "$folder" ] ||
+      [ -z "$(find -H "$folder" -maxdepth 0 \( ! -user 0 -o -perm -0002 -o -perm -0020 ! -group 0 \))" ] ||
+      fail directory_unsafe "others than root can change $folder: chown root and chmod go-w it"
   done
 }
 
@@ -231,7 +233,7 @@ begin() {
 # The supervisor says that it is well once it has started the collector.
 await_health() {
   local second=0
-  until curl -q -fsS -m 2 -o "$work/health" http://127.0.0.1:13134/health 2>/dev/null; do
+  until curl -q -fsS --noproxy '*' -m 2 -o "$work/health" http://127.0.0.1:13134/health 2>/dev/null; do
     second=$((second + 1))
     [ "$second" -lt 60 ] ||
       fail service_failed "otelcol-supervisor is not healthy after a minute; journalctl -u otelcol-supervisor says why"
@@ -248,10 +250,15 @@ remove_everything() {
     change "remove $units/$unit.service" rm -f "$units/$unit.service"
   done
   [ -n "$root" ] || [ "$changes" = 0 ] || [ "$dry_run" = 1 ] || systemctl daemon-reload
-  set -- "$home"
+  # One by one: a server on the same machine has its program, settings and keys in the same folders.
+  set -- "$collector_home" "$supervisor_home" "$updater_home.old" "$home/.unfinished" "$home"/.install.*
+  if [ -e "$units/myriarch-relay.service" ]; then
+    say "$updater_home stays, because the service myriarch-relay runs it"
+  else
+    set -- "$@" "$updater_home"
+  fi
   if [ "$purge" = 1 ]; then
-    set -- "$home" "$root/var/lib/otelcol" "$root/var/lib/myriarch-updater"
-    # One by one: a server on the same machine has its settings and keys there, too.
+    set -- "$@" "$root/var/lib/otelcol" "$root/var/lib/myriarch-updater"
     for name in $OWN_FILES; do
       set -- "$@" "$settings/$name" "$settings/$name.old" "$settings/$name.new"
     done

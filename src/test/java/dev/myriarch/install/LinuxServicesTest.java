@@ -2,9 +2,12 @@ package dev.myriarch.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -100,6 +103,55 @@ class LinuxServicesTest {
         Files.writeString(settings.resolve("fallback.yaml"), "");
         install("--root", home.toString(), "--uninstall", "--purge");
         assertThat(settings).doesNotExist();
+    }
+
+    @Test
+    void takenOffItLeavesTheProgramsOfAServerAndARelay() throws IOException {
+        Path programs = home.resolve("opt/myriarch");
+        for (String name : List.of("bin", "collector", "supervisor", "updater", ".install.old")) {
+            Files.createDirectories(programs.resolve(name));
+        }
+        Path units = Files.createDirectories(home.resolve("etc/systemd/system"));
+        Path relay = Files.createFile(units.resolve("myriarch-relay.service"));
+
+        install("--root", home.toString(), "--uninstall", "--purge");
+        assertThat(programs.toFile().list()).containsExactlyInAnyOrder("bin", "updater");
+
+        Files.delete(relay);
+        Files.delete(programs.resolve("bin"));
+        install("--root", home.toString(), "--uninstall");
+        assertThat(programs).doesNotExist();
+    }
+
+    @Test
+    void aLinkIsAsSafeAsTheFolderThatItLeadsTo() throws IOException {
+        Files.createSymbolicLink(home.resolve("safe"), Path.of("/usr"));
+        Files.createSymbolicLink(home.resolve("open"), Path.of("/tmp"));
+        String check = "fail() { echo $1; }; check_folders \"$home\"/";
+
+        assertThat(run(check + "safe")).isEmpty();
+        assertThat(run(check + "open")).containsExactly("directory_unsafe");
+    }
+
+    /** With the real curl, and a server of the test in place of the supervisor. */
+    @Test
+    void theSupervisorIsNotAskedThroughAProxy() throws IOException {
+        HttpServer supervisor =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        supervisor.createContext("/health", exchange -> exchange.sendResponseHeaders(200, -1));
+        supervisor.start();
+        String steps =
+                """
+                export http_proxy=http://127.0.0.1:1 no_proxy= NO_PROXY=
+                curl() { command curl --connect-to :13134::%d "$@"; }
+                await_health
+                """
+                        .formatted(supervisor.getAddress().getPort());
+        try {
+            assertThat(run(steps)).containsExactly("the supervisor runs");
+        } finally {
+            supervisor.stop(0);
+        }
     }
 
     @Test
