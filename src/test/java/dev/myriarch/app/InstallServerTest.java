@@ -20,8 +20,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +43,9 @@ final class InstallServerTest {
     private static DevServer server;
     private static HttpClient client;
 
+    /** The settings that all replicas share. */
+    private static String artifacts;
+
     @BeforeAll
     static void start() throws IOException {
         Path bundles = Files.createDirectories(folder.resolve("bundles"));
@@ -51,22 +56,29 @@ final class InstallServerTest {
                 "cmd/opampsupervisor/v%1$s/opampsupervisor_%1$s_linux_amd64".formatted(VERSION),
                 program,
                 VERSION);
+        artifacts =
+                """
+                outbound: {allowedCidrs: [127.0.0.1/32, "::1/128"]}
+                artifacts:
+                  sourceBaseUrl: %s
+                  allowInsecureSource: true
+                  verify: {trustedRootFile: "%s"}
+                """
+                        .formatted(
+                                MIRROR.url(),
+                                MIRROR.authority().writeRoot(folder.resolve("root.json")));
         Path file =
                 Files.writeString(
                         folder.resolve("myriarchd.yaml"),
                         """
                         database: {dsn: "%s"}
                         dev: {installBundleDir: "%s"}
-                        outbound: {allowedCidrs: [127.0.0.1/32, "::1/128"]}
-                        artifacts:
-                          sourceBaseUrl: %s
-                          verify: {trustedRootFile: "%s"}
+                        %s
                         """
                                 .formatted(
                                         MigrateCommandPgTest.dsn(DATABASE.url()),
                                         bundles,
-                                        MIRROR.url(),
-                                        MIRROR.authority().writeRoot(folder.resolve("root.json"))));
+                                        artifacts));
         QuickstartCopy repository = QuickstartCopy.in(folder.resolve("repository"));
         repository.replace(
                 "fleets/fleets.yaml",
@@ -136,7 +148,7 @@ final class InstallServerTest {
     }
 
     @Test
-    void aHostGetsWhatItInstallsUntilItsTokenIsRevoked() {
+    void aHostGetsWhatItInstallsUntilItsTokenIsRevoked() throws IOException {
         Await.until(
                 "the planner has seen the fleet",
                 LIMIT,
@@ -191,12 +203,24 @@ final class InstallServerTest {
                                                 "/api/v1/enrollment-tokens/"
                                                         + ApiClient.text(created, "token.id")))
                         .DELETE();
-        assertThat(send(revocation, server.credentials().apiToken().reveal()).statusCode())
-                .isEqualTo(204);
-        assertThat(
-                        get(URI.create(plan.collector().url()), plan.collector().grant().reveal())
-                                .statusCode())
-                .isEqualTo(401);
+        URI here = URI.create(plan.collector().url());
+        String grant = plan.collector().grant().reveal();
+        try (ClusterUnderTest cluster =
+                new ClusterUnderTest(
+                        Files.createDirectory(folder.resolve("other")), DATABASE.url(), "10s")) {
+            Files.writeString(cluster.config(), artifacts, StandardOpenOption.APPEND);
+            Map<String, String> sameFleets =
+                    Map.of("MYRIARCH_GITOPS_REPO_URL", "dir:" + folder.resolve("repository"));
+            URI there = cluster.start("other", sameFleets).url().resolve(here.getPath());
+            assertThat(get(there, grant).statusCode()).isEqualTo(200);
+            assertThat(get(there, plan.supervisor().grant().reveal()).statusCode()).isEqualTo(401);
+
+            assertThat(send(revocation, server.credentials().apiToken().reveal()).statusCode())
+                    .isEqualTo(204);
+
+            assertThat(get(there, grant).statusCode()).isEqualTo(401);
+            assertThat(get(here, grant).statusCode()).isEqualTo(401);
+        }
         Await.until("the token is refused", LIMIT, () -> plan("", token).statusCode() == 401);
     }
 
