@@ -22,7 +22,18 @@ import java.util.zip.ZipEntry;
 public final class Notices {
     private static final Pattern ROW = Pattern.compile("\\| (\\S+) \\| (\\S+) \\| (.+) \\|");
     private static final Pattern JAR = Pattern.compile("(.+?)-(\\d.*)\\.jar");
-    private static final Pattern LICENCE_FILE = Pattern.compile("(?i)licen[cs]e(\\.(md|txt))?");
+    private static final Pattern LICENCE_FILE =
+            Pattern.compile("(?i)(licen[cs]e|notice)(\\.(md|txt))?");
+
+    /** What ships without being a resolved dependency. */
+    private static final String PLATFORM =
+            """
+
+            Archives and images contain an OpenJDK runtime (GPL-2.0-only WITH Classpath-exception-2.0).
+            Its licences are in its folder runtime/legal, and its version is in runtime/release.
+            Images also contain the GNU C Library (LGPL-2.1-or-later), unchanged, from the system that
+            built them. /licenses/glibc in the image has its licence and names its source package.
+            """;
 
     /** One shipped component. */
     private record Component(String name, String version, String licence, String text) {}
@@ -58,6 +69,7 @@ public final class Notices {
         StringBuilder text = new StringBuilder();
         text.append("Software that ships with myriarch, and its licences.\n");
         text.append("Components under Apache-2.0 refer to the text in the file LICENSE.\n");
+        text.append(PLATFORM);
         for (Component component : components) {
             text.append("\n").append("=".repeat(80)).append("\n");
             text.append(component.name).append(' ').append(component.version);
