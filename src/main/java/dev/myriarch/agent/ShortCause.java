@@ -29,6 +29,8 @@ public final class ShortCause {
     private static final List<String> PREFIXES =
             List.of(
                     "error: ",
+"not retryable error: ",
+"permanent error: ",
                     "failed to get config: ",
                     "cannot unmarshal the configuration: ",
                     "decoding failed due to the following error(s): ",
@@ -46,6 +48,15 @@ public final class ShortCause {
                     Pattern.compile("[:;,.]? ?Will restart in a bit\\.{3}$"),
                     Pattern.compile(" ?\\(valid values: \\[[^\\]]*+\\]?\\)?"));
 
+    /** gRPC's wrapping. Its status code is all there is when the description is empty. */
+    private static final Pattern GRPC_STATUS =
+            Pattern.compile("rpc error: code = (\\w++) desc =( ?)");
+
+    private static final Pattern GRPC_TRANSPORT =
+            Pattern.compile(
+                    "(?:last connection error: )?connection error: desc = \"(?:transport: )?"
+                            + "(?:[Ee]rror while dialing:? )?(.*?)(?:(?<!\\\\)\"|$)");
+
     private static final Pattern UNKNOWN_TYPE =
             Pattern.compile("'(\\w+?)s?' unknown type: \"([^\"]{1,100})\".*");
 
@@ -61,12 +72,17 @@ public final class ShortCause {
             String without = aside.matcher(text).replaceFirst("").strip();
             text = without.isEmpty() ? text : without;
         }
-        text = withoutPrefixes(text);
+        text = withoutPrefixes(withoutGrpcWrapping(text));
         Matcher unknown = UNKNOWN_TYPE.matcher(text);
         if (unknown.lookingAt()) {
             text = "unknown " + unknown.group(1) + " type " + unknown.group(2);
         }
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
+    }
+
+    private static String withoutGrpcWrapping(String message) {
+        String text = GRPC_STATUS.matcher(message).replaceAll(status -> status.group(2).isEmpty() ? "$1" : "");
+        return GRPC_TRANSPORT.matcher(text).replaceAll("$1");
     }
 
     private static String withoutPrefixes(String message) {
