@@ -29,8 +29,8 @@ public final class ShortCause {
     private static final List<String> PREFIXES =
             List.of(
                     "error: ",
-"not retryable error: ",
-"permanent error: ",
+                    "not retryable error: ",
+                    "permanent error: ",
                     "failed to get config: ",
                     "cannot unmarshal the configuration: ",
                     "decoding failed due to the following error(s): ",
@@ -81,7 +81,10 @@ public final class ShortCause {
     }
 
     private static String withoutGrpcWrapping(String message) {
-        String text = GRPC_STATUS.matcher(message).replaceAll(status -> status.group(2).isEmpty() ? "$1" : "");
+        String text =
+                GRPC_STATUS
+                        .matcher(message)
+                        .replaceAll(status -> status.group(2).isEmpty() ? "$1" : "");
         return GRPC_TRANSPORT.matcher(text).replaceAll("$1");
     }
 

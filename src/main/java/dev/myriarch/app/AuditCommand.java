@@ -26,13 +26,13 @@ import picocli.CommandLine.Spec;
 final class AuditCommand {
     @Command(
             name = "verify",
-            description = "Says whether somebody changed, removed or inserted entries.",
+            description = "Checks whether entries were changed, removed or inserted.",
             mixinStandardHelpOptions = true,
             exitCodeListHeading = "Exit codes:%n",
             exitCodeList = {
-                "0:every entry is as it was written",
-                "1:an error of the settings or the connection",
-                "3:the log was changed; each finding is a line"
+                "0:all entries are intact",
+                "1:settings or connection error",
+                "3:the log was changed; one line per finding"
             })
     static final class Verify implements Callable<Integer> {
         private static final int CHANGED = 3;
@@ -43,7 +43,7 @@ final class AuditCommand {
         @Option(
                 names = "--end",
                 paramLabel = "POSITION:HASH",
-                description = "The end of the log as an earlier check gave it: it must still fit.")
+                description = "The end value from an earlier check; the log must still contain it.")
         private String noted = "";
 
         @Spec private @Nullable CommandSpec spec;
@@ -59,7 +59,7 @@ final class AuditCommand {
             if (!findings.isEmpty()) {
                 return CHANGED;
             }
-            out.println("OK: entries that are as they were written: %d".formatted(check.count()));
+            out.println("OK: intact entries: %d".formatted(check.count()));
             out.println("end: %d:%s".formatted(check.end().position(), check.end().hash()));
             return 0;
         }

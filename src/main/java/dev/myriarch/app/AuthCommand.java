@@ -37,7 +37,7 @@ final class AuthCommand {
             name = "hash-password",
             description = {
                 "Prints the hash of a password for auth.bootstrapAdmin.passwordHashFile.",
-                "The password is asked for, or is the first line of standard input."
+                "Prompts for the password, or reads the first line of standard input."
             },
             mixinStandardHelpOptions = true)
     static final class HashPassword implements Callable<Integer> {
@@ -68,9 +68,9 @@ final class AuthCommand {
 
         private static String ask(Console console) {
             char[] first = console.readPassword("password: ");
-            char[] second = console.readPassword("the same again: ");
+            char[] second = console.readPassword("repeat the password: ");
             if (first == null || !Arrays.equals(first, second)) {
-                throw new StartupException("the two passwords differ: try again");
+                throw new StartupException("the passwords don't match: try again");
             }
             return new String(first);
         }

@@ -55,8 +55,8 @@ final class BootstrapSecrets {
                 .orElseThrow(() ->
                         wrong(
                                 "database.dsn",
-                                "is not set: set it or database.dsnFile in the file of"
-                                        + " --config, or MYRIARCH_DATABASE_DSN"));
+                                "is not set: set it or database.dsnFile in the --config"
+                                        + " file, or MYRIARCH_DATABASE_DSN"));
     }
 
     /** The administrator who signs in without an identity provider; empty when there is none. */
@@ -135,7 +135,7 @@ final class BootstrapSecrets {
             } catch (ConfigException e) {
                 throw new MyriarchException(
                         ErrorCode.UNAVAILABLE,
-                        "the server cannot read its file with the secret; its log says why",
+                        "the server cannot read the secret file; its log says why",
                         e);
             }
         };
@@ -155,7 +155,7 @@ final class BootstrapSecrets {
             if (colon < 0 || !line.substring(0, colon).matches("[A-Za-z0-9-]+")) {
                 throw wrong(
                         file.setting(),
-                        "line %d of %s is no header: write its name, a colon and its value"
+                        "line %d of %s is not a header: write its name, a colon and its value"
                                 .formatted(number, file.file()));
             }
             headers.put(line.substring(0, colon), line.substring(colon + 1).strip());
@@ -197,7 +197,7 @@ final class BootstrapSecrets {
         if (!Tokens.isApiToken(token.reveal())) {
             throw wrong(
                     file.setting(),
-                    "the content of %s is no API token: write myra_ and 32 to 120 letters, digits,"
+                    "the content of %s is not an API token: write myra_ and 32 to 120 letters, digits,"
                                     .formatted(file.file())
                             + " _ or -");
         }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** Looks at settings without starting anything. */
 @Command(
         name = "config",
-        description = "Checks and shows the settings of serve.",
+        description = "Checks and shows the server settings.",
         mixinStandardHelpOptions = true,
         subcommands = {ConfigCommand.Validate.class, ConfigCommand.Print.class})
 final class ConfigCommand {
@@ -41,21 +41,21 @@ final class ConfigCommand {
     /** The checks of a start, for a pipeline. */
     @Command(
             name = "validate",
-            description = "Makes the checks of serve and lists every problem.",
+            description = "Runs the same checks as serve and lists every problem.",
             mixinStandardHelpOptions = true,
             exitCodeListHeading = "Exit codes:%n",
-            exitCodeList = {"0:serve would start with them", "1:there are errors", "2:wrong usage"})
+            exitCodeList = {"0:the settings are valid", "1:there are errors", "2:usage error"})
     static final class Validate implements Callable<Integer> {
         @Option(
                 names = {"-c", "--config"},
                 paramLabel = "FILE",
-                description = "Settings; MYRIARCH_ variables override them.")
+                description = "Settings file; MYRIARCH_ variables override it.")
         private @Nullable Path config;
 
         @Option(
                 names = "--skip-files",
                 description =
-                        "Does not read the files that the settings name: a pipeline has no"
+                        "Skips the files that the settings refer to; for CI, which has no"
                                 + " secrets.")
         private boolean skipFiles;
 
@@ -129,13 +129,13 @@ final class ConfigCommand {
     /** The settings that are in force. */
     @Command(
             name = "print",
-            description = "Prints every setting as it is in effect, with secrets hidden.",
+            description = "Prints the effective settings, with secrets hidden.",
             mixinStandardHelpOptions = true)
     static final class Print implements Callable<Integer> {
         @Option(
                 names = {"-c", "--config"},
                 paramLabel = "FILE",
-                description = "Settings; MYRIARCH_ variables override them.")
+                description = "Settings file; MYRIARCH_ variables override it.")
         private @Nullable Path config;
 
         @Spec private @Nullable CommandSpec spec;

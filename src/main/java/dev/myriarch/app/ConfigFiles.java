@@ -103,7 +103,7 @@ final class ConfigFiles {
         String url = gitops.repository().url();
         if (!isFolder(url)) {
             throw new StartupException(
-                    "gitops.repoUrl %s is no folder: name one as dir:<path>, such as a clone of it"
+                    "gitops.repoUrl %s is not a folder: use dir:<path>, such as a local clone"
                             .formatted(
                                     url.isEmpty()
                                             ? "(empty)"

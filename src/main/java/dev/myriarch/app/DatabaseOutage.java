@@ -24,9 +24,7 @@ final class DatabaseOutage implements ApiFilter {
         return switch (e.kind()) {
             case CONNECTION, RESOURCES, TIMEOUT, SERIALIZATION ->
                     new MyriarchException(
-                            ErrorCode.UNAVAILABLE,
-                            "the database does not answer now; try again",
-                            e);
+                            ErrorCode.UNAVAILABLE, "the database is not responding; try again", e);
             case UNIQUE, FOREIGN_KEY, CHECK, OTHER -> e;
         };
     }

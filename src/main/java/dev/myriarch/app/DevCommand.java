@@ -34,8 +34,8 @@ final class DevCommand implements Callable<Integer> {
             names = {"--gitops", "--gitops-dir"},
             paramLabel = "DIR|URL",
             description =
-                    "Folder with the GitOps objects, or the address of their repository on a Git"
-                            + " server (default: examples/quickstart).")
+                    "Folder with the GitOps objects, or a Git URL (default:"
+                            + " examples/quickstart).")
     private @Nullable String gitops;
 
     @Option(names = "--default-gitops", paramLabel = "DIR", hidden = true)
@@ -47,62 +47,57 @@ final class DevCommand implements Callable<Integer> {
             description = "Folder that keeps the database and the credentials between starts.")
     private @Nullable Path state;
 
-    @Option(
-            names = "--ephemeral",
-            description = "Keeps nothing: a fresh database that is deleted at the end.")
+    @Option(names = "--ephemeral", description = "Uses a fresh database and deletes it on exit.")
     private boolean ephemeral;
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Settings; what the file does not name keeps the development defaults.")
+            description = "Settings file; overrides the development defaults.")
     private @Nullable Path config;
 
     @Option(
             names = "--dsn",
             paramLabel = "URL",
-            description = "Uses this PostgreSQL (postgres://…) instead of one of its own.")
+            description = "Uses this PostgreSQL (postgres://…) instead of the embedded one.")
     private @Nullable String dsn;
 
     @Option(
             names = "--releases-fixtures",
             paramLabel = "DIR",
             description =
-                    "Reads new releases from this folder; without it none are looked for, unless"
-                            + " the settings say so.")
+                    "Reads new releases from this folder (default: no release checks,"
+                            + " unless the settings enable them).")
     private @Nullable Path releases;
 
     @Option(
             names = "--install-bundle-dir",
             paramLabel = "DIR",
             description =
-                    "Gives new hosts the installers in this folder, as scripts/package-updater"
-                            + " makes them.")
+                    "Serves new hosts the installers in this folder, built by"
+                            + " scripts/package-updater.")
     private @Nullable Path installers;
 
     @Option(
             names = "--allow-nonlocal",
-            description = "Lets --listen name an address that other machines reach.")
+            description = "Allows a --listen address that other machines can reach.")
     private boolean allowNonlocal;
 
-    @Option(
-            names = "--agents",
-            paramLabel = "N",
-            description = "Plays so many agents on this server, to have a fleet to look at.")
+    @Option(names = "--agents", paramLabel = "N", description = "Number of agents to simulate.")
     private int agents;
 
     @Option(
             names = "--profile",
             paramLabel = "FILE",
             description =
-                    "What the played agents are: a file, or the name of a shipped profile (default:"
+                    "Profile for the simulated agents: a file or a built-in name (default:"
                             + " quickstart).")
     private String profile = "quickstart";
 
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "What happens to the played agents, as in examples/sim.")
+            description = "Scenario for the simulated agents; see examples/sim.")
     private @Nullable Path scenario;
 
     @Spec private @Nullable CommandSpec spec;
@@ -131,8 +126,8 @@ final class DevCommand implements Callable<Integer> {
                     Runnable databaseEnded =
                             () ->
                                     fail.accept(
-                                            "the database ended by itself, so the server stopped:"
-                                                    + " start it again");
+                                            "the database exited unexpectedly, so the server"
+                                                    + " stopped: start it again");
                     DevServer server =
                             DevServer.start(options, InstantSource.system(), databaseEnded);
                     print(server);
@@ -165,7 +160,7 @@ final class DevCommand implements Callable<Integer> {
         out.println("api token: " + credentials.apiToken().reveal());
         out.println("enrollment token: " + credentials.enrollmentToken().reveal());
         if (agents > 0) {
-            out.println("agents: %d simulated ones; --agents 0 turns them off".formatted(agents));
+            out.println("agents: %d simulated; --agents 0 turns them off".formatted(agents));
         }
         out.println("ready in " + StopSignal.millisSinceStart() + " ms");
         out.flush();

@@ -35,7 +35,7 @@ record DevCredentials(String username, Secret password, Secret apiToken, Secret 
             return created;
         } catch (IOException e) {
             throw new StartupException(
-                    "cannot keep the credentials in %s (%s: %s): give another folder to --state"
+                    "cannot save the credentials in %s (%s: %s): choose another folder with --state"
                             .formatted(
                                     state.orElseThrow(),
                                     e.getClass().getSimpleName(),
@@ -76,7 +76,7 @@ record DevCredentials(String username, Secret password, Secret apiToken, Secret 
         String value = properties.getProperty(key);
         if (value == null || value.isBlank()) {
             throw new StartupException(
-                    "%s has no %s: delete the file, a new one is made".formatted(file, key));
+                    "%s has no %s: delete the file and it will be recreated".formatted(file, key));
         }
         return value;
     }

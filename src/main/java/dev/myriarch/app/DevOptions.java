@@ -49,8 +49,7 @@ record DevOptions(
      */
     static DevOptions check(Given given, Path defaultGitops) {
         if (given.ephemeral() && given.state().isPresent()) {
-            throw new StartupException(
-                    "--ephemeral and --state exclude each other: give one of them");
+            throw new StartupException("use either --ephemeral or --state, not both");
         }
         Optional<String> remote = given.gitops().filter(DevOptions::isRemote);
         Config config =
@@ -72,9 +71,8 @@ record DevOptions(
         InetSocketAddress address = address(listen);
         if (!address.getAddress().isLoopbackAddress() && !given.address().others()) {
             throw new StartupException(
-                    "--listen %s lets other machines in, and a development server is not made for"
-                                    .formatted(listen)
-                            + " them: add --allow-nonlocal if they may come");
+                    "--listen %s exposes a development server to other".formatted(listen)
+                            + " machines: add --allow-nonlocal if you want that");
         }
         return new DevOptions(address, gitops, state, config, given.fleet(), given.scenario());
     }
@@ -88,7 +86,7 @@ record DevOptions(
         refuseEmpty("--gitops", gitops);
         if (!Files.isDirectory(gitops)) {
             throw new StartupException(
-                    "the folder %s does not exist: give a folder with GitOps objects to --gitops"
+                    "the folder %s does not exist: point --gitops at a folder with GitOps objects"
                             .formatted(gitops));
         }
         return gitops;
@@ -109,8 +107,7 @@ record DevOptions(
         }
         Path state = given.state().or(config.dev()::dataDir).orElseGet(DevOptions::stateHome);
         if (Files.exists(state) && !Files.isDirectory(state)) {
-            throw new StartupException(
-                    "%s is not a folder: give a folder to --state".formatted(state));
+            throw new StartupException("%s is not a folder: point --state at one".formatted(state));
         }
         return Optional.of(state);
     }
@@ -129,7 +126,7 @@ record DevOptions(
                                 new StartupException(
                                         "--listen "
                                                 + text
-                                                + " is no address: write HOST:PORT, such as"
+                                                + " is not an address: write HOST:PORT, such as"
                                                 + " 127.0.0.1:8080 or [::1]:8080"));
         if (listen.host().isEmpty()) {
             return new InetSocketAddress(listen.port());

@@ -185,7 +185,7 @@ final class DevServer implements AutoCloseable {
             return components.add("database pool", new PooledDatabase(url, pool));
         } catch (EmbeddedPostgresException | SchemaException | DatabaseException e) {
             throw new StartupException(
-                    "the database does not start: " + oneLine(e) + stateHint(options), e);
+                    "the database failed to start: " + oneLine(e) + stateHint(options), e);
         }
     }
 
@@ -213,7 +213,7 @@ final class DevServer implements AutoCloseable {
 
     private static String stateHint(DevOptions options) {
         return options.state()
-                .map(state -> "; its state is in " + state + ", another folder goes to --state")
+                .map(state -> "; its state is in " + state + "; choose another folder with --state")
                 .orElse("");
     }
 
@@ -246,8 +246,8 @@ final class DevServer implements AutoCloseable {
                 .forEach(text ->
                         LOG.log(
                                 Level.WARNING,
-                                "the token {0}… was revoked, and is refused: make another one on the"
-                                        + " page Tokens, or begin anew with another --state",
+                                "the token {0}… was revoked: create another on the Tokens"
+                                        + " page, or start over with another --state",
                                 Tokens.displayPrefix(text)));
     }
 
@@ -269,7 +269,7 @@ final class DevServer implements AutoCloseable {
             }
             case SyncOutcome.Failed(String message) ->
                     throw new StartupException(
-                            "cannot read the repository %s: %s; give another one to --gitops"
+                            "cannot read the repository %s: %s; choose another with --gitops"
                                     .formatted(repository, oneLine(message)));
         }
     }
@@ -279,7 +279,7 @@ final class DevServer implements AutoCloseable {
             return core.repository().syncer().sync();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new StartupException("the start was interrupted", e);
+            throw new StartupException("startup was interrupted", e);
         }
     }
 
@@ -301,7 +301,7 @@ final class DevServer implements AutoCloseable {
                                         + "]")
                         .orElse("no details");
         return new StartupException(
-                "the repository %s has errors: %s%s; correct it, or give another one to --gitops"
+                "the repository %s has errors: %s%s; fix it, or choose another with --gitops"
                         .formatted(
                                 repository,
                                 oneLine(where),

@@ -61,8 +61,7 @@ final class EnrollmentTokenCommands {
 
     @Command(
             name = "create-enrollment-token",
-            description =
-                    "Makes an enrollment token and prints it; it is shown this one time only.",
+            description = "Creates an enrollment token and prints it; it is shown only once.",
             mixinStandardHelpOptions = true)
     static final class Create implements Callable<Integer> {
         @Mixin private Store store = new Store();
@@ -72,19 +71,18 @@ final class EnrollmentTokenCommands {
                 names = "--name",
                 paramLabel = "NAME",
                 required = true,
-                description = "What people recognise the token by.")
+                description = "A name to recognise the token by.")
         private String name = "";
 
         @Option(
                 names = "--label",
                 paramLabel = "KEY=VALUE",
-                description = "Label of the agents that enroll with the token; may be repeated.")
+                description = "Label for agents that enroll with the token; repeatable.")
         private Map<String, String> labels = new TreeMap<>();
 
         @Option(
                 names = "--multiplex",
-                description =
-                        "For a gateway: one connection with this token may speak for many agents.")
+                description = "For gateways: lets one connection carry many agents.")
         private boolean multiplex;
 
         @Override
@@ -105,7 +103,7 @@ final class EnrollmentTokenCommands {
 
     @Command(
             name = "list-enrollment-tokens",
-            description = "Prints id, state, beginning and name of each enrollment token.",
+            description = "Lists enrollment tokens: ID, state, prefix and name.",
             mixinStandardHelpOptions = true)
     static final class ListAll implements Callable<Integer> {
         @Mixin private Store store = new Store();
@@ -140,16 +138,14 @@ final class EnrollmentTokenCommands {
             name = "revoke-enrollment-token",
             description = {
                 "Revokes an enrollment token for good.",
-                "Every replica ends the connections of its agents at once."
+                "Its agents are disconnected immediately, on every replica."
             },
             mixinStandardHelpOptions = true)
     static final class Revoke implements Callable<Integer> {
         @Mixin private Store store = new Store();
         @Spec private @Nullable CommandSpec spec;
 
-        @Parameters(
-                paramLabel = "ID",
-                description = "Id of the token, as list-enrollment-tokens prints it.")
+        @Parameters(paramLabel = "ID", description = "Token ID, from list-enrollment-tokens.")
         private UUID id = new UUID(0, 0);
 
         @Override

@@ -179,7 +179,7 @@ final class HealthCheck {
             return token.isPresent()
                     ? "opamp ok: %s was accepted with 101 (the server accepts the token)"
                             .formatted(what)
-                    : "opamp ok: %s was accepted with 101 (no token given; the server takes connections without one)"
+                    : "opamp ok: %s was accepted with 101 (no token given; the server doesn't require one)"
                             .formatted(what);
         }
         if (status == 401 && token.isEmpty()) {

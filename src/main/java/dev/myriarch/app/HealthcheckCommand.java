@@ -24,13 +24,13 @@ import picocli.CommandLine.Spec;
 /** Asks a running server from outside (server-behaviour: Health check). */
 @Command(
         name = "healthcheck",
-        description = "Asks a running server whether it is ready and its OpAMP endpoint in place.",
+        description = "Checks that a running server is ready and its OpAMP endpoint responds.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:healthy",
             "1:not healthy: the server answered, but not as expected",
-            "2:wrong usage; no request was made",
+            "2:usage error; no request was made",
             "3:no answer"
         })
 final class HealthcheckCommand implements Callable<Integer> {
@@ -61,14 +61,14 @@ final class HealthcheckCommand implements Callable<Integer> {
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description = "PEM file with the only CAs that count (default: those of the system).")
+            description = "PEM file with the CAs to trust (default: the system CAs).")
     private @Nullable Path caFile;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "10s",
-            description = "Time for both requests together (default: ${DEFAULT-VALUE}).")
+            description = "Total timeout for both requests (default: ${DEFAULT-VALUE}).")
     private String timeout = "";
 
     @Spec private @Nullable CommandSpec spec;
@@ -130,7 +130,8 @@ final class HealthcheckCommand implements Callable<Integer> {
         return GoDuration.parse(timeout)
                 .map(GoDuration::toDuration)
                 .filter(value -> value.isPositive() && value.compareTo(LONGEST) <= 0)
-                .orElseThrow(() -> new UsageException("--timeout must be such as 10s, at most 1h"));
+                .orElseThrow(() ->
+                        new UsageException("--timeout must be a duration such as 10s, at most 1h"));
     }
 
     private Optional<Secret> token() throws UsageException {

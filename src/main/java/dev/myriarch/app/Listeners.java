@@ -53,7 +53,7 @@ final class Listeners {
         } catch (IOException e) {
             Throwable reason = e.getCause() == null ? e : e.getCause();
             throw new StartupException(
-                    "cannot listen on %s:%d (%s): give another address to %s, or stop what uses it"
+                    "cannot listen on %s:%d (%s): set %s to another address, or stop what is using it"
                             .formatted(
                                     address.getHostString(),
                                     address.getPort(),

@@ -20,12 +20,12 @@ import picocli.CommandLine.Spec;
 /** The schema step of the start, by itself (server-behaviour: Start, migrations). */
 @Command(
         name = "migrate",
-        description = "Brings the database to the schema of this myriarchd.",
+        description = "Migrates the database schema to this version of myriarchd.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:done; with --check: nothing is pending and this myriarchd can run",
-            "1:an error of the settings, the connection or a migration",
+            "1:settings, connection or migration error",
             "3:--check found pending migrations",
             "4:the schema is incompatible with this myriarchd"
         })
@@ -35,12 +35,12 @@ final class MigrateCommand implements Callable<Integer> {
 
     @Mixin private SettingsDatabase database = new SettingsDatabase();
 
-    @Option(names = "--check", description = "Changes nothing and says what would be done.")
+    @Option(names = "--check", description = "Shows what would be done, without changing anything.")
     private boolean check;
 
     @Option(
             names = "--dry-run",
-            description = "As --check, but pending migrations are no reason to fail.")
+            description = "Like --check, but doesn't fail on pending migrations.")
     private boolean dryRun;
 
     @Spec private @Nullable CommandSpec spec;

@@ -179,8 +179,8 @@ final class ProductionServer implements AutoCloseable {
             case REVOKED ->
                     LOG.log(
                             Level.WARNING,
-                            "the token in auth.bootstrapAdmin.apiTokenFile was revoked and lets"
-                                    + " nobody in: write a new one into the file");
+                            "the token in auth.bootstrapAdmin.apiTokenFile was revoked:"
+                                    + " write a new one into the file");
         }
     }
 

@@ -27,7 +27,7 @@ record SeededToken(Secret text, EnrollmentTokenWish wish) {
         if (!Tokens.isEnrollmentToken(text.reveal())) {
             throw wrong(
                     file,
-                    "the content of %s is no enrollment token: write myre_ and 32 to 120 letters,"
+                    "the content of %s is not an enrollment token: write myre_ and 32 to 120 letters,"
                                     .formatted(file.file())
                             + " digits, _ or -");
         }

@@ -28,7 +28,7 @@ final class ServeCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Settings; MYRIARCH_ variables override them.")
+            description = "Settings file; MYRIARCH_ variables override it.")
     private @Nullable Path config;
 
     @Option(names = "--install-bundle-dir", hidden = true)
@@ -40,9 +40,8 @@ final class ServeCommand implements Callable<Integer> {
     public Integer call() {
         if (installers != null) {
             throw new StartupException(
-                    "--install-bundle-dir is for myriarchd dev only: hosts would run as root what"
-                            + " nobody signed; leave it out, and they get the installer of this"
-                            + " release");
+                    "--install-bundle-dir is for myriarchd dev only: hosts would run"
+                            + " unsigned code as root; omit it to use this release's installer");
         }
         Optional<Path> file = Optional.ofNullable(config);
         Config settings = ConfigFiles.load(Mode.PRODUCTION, file);

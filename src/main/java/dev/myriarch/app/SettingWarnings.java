@@ -40,7 +40,7 @@ final class SettingWarnings {
             found.checkDatabase(config);
         }
         for (String setting : secrets.written()) {
-            found.warn(setting, "the secret stands in the file: name a file that holds it instead");
+            found.warn(setting, "the secret is inline: move it to a file of its own");
         }
         if (files) {
             secrets.files().forEach(found::checkFile);
@@ -53,19 +53,19 @@ final class SettingWarnings {
         warnIf(
                 server.tls().terminatedUpstream() && server.trustedProxies().isEmpty(),
                 "server.trustedProxies",
-                "is empty, so everybody behind the proxy is one client to the limits and in the"
-                        + " audit log");
+                "is empty, so rate limits and the audit log see everyone behind the proxy"
+                        + " as one client");
         warnIf(
                 config.telemetry().metrics() && server.metricsListenAddr().isEmpty(),
                 "server.metricsListenAddr",
-                "is empty, so whoever reaches the server can read its metrics");
+                "is empty, so anyone who can reach the server can read its metrics");
         String receiver = config.telemetry().otlp().endpoint();
         warnIf(
                 receiver.toLowerCase(Locale.ROOT).startsWith("http:")
                         && !isLocal(URI.create(receiver).getAuthority()),
                 "telemetry.otlp.endpoint",
-                "is plain http, so whoever is on the way can read the log and the headers of"
-                        + " telemetry.otlp.headersFile");
+                "is plain http, so the log and the headers in telemetry.otlp.headersFile"
+                        + " can be read in transit");
     }
 
     private void checkLogin(AuthConfig auth) {
@@ -73,7 +73,7 @@ final class SettingWarnings {
         warnIf(
                 auth.oidc().enabled() && !fallback.isEmpty(),
                 "auth.oidc.defaultRole",
-                "everybody whom the identity provider knows has the role " + fallback);
+                "every user of the identity provider gets the role " + fallback);
         warnIf(
                 auth.oidc().enabled()
                         && auth.bootstrapAdmin().enabled()
@@ -83,7 +83,7 @@ final class SettingWarnings {
         warnIf(
                 auth.apiTokenMaxTtl().isZero(),
                 "auth.apiTokenMaxTtl",
-                "is 0, so API tokens may count for ever");
+                "is 0, so API tokens can be valid forever");
     }
 
     private void checkAgents(Config config) {
@@ -91,15 +91,17 @@ final class SettingWarnings {
         warnIf(
                 !opamp.admission().requireEnrollmentToken(),
                 "opamp.requireEnrollmentToken",
-                "is false, so every certificate of server.tls.clientCaFile adds agents");
+                "is false, so any certificate trusted by server.tls.clientCaFile can enroll"
+                        + " agents");
         warnIf(
                 opamp.messages().enableCompression(),
                 "opamp.enableCompression",
-                "the length of a compressed message can tell something about the secrets in it");
+                "the length of a compressed message can leak information about the secrets in it");
         warnIf(
                 opamp.autoRebind(),
                 "opamp.autoRebindOnTokenRotation",
-                "whoever has any valid token can take over an agent whose own token has ended");
+                "anyone with a valid token can take over an agent whose own token is no longer"
+                        + " valid");
         for (String url : config.artifacts().agents().baseUrls()) {
             // Allowed, because hosts check what they load by its hash and its signature.
             warnIf(
@@ -116,7 +118,7 @@ final class SettingWarnings {
         warnIf(
                 config.artifacts().agents().downloadTokenTtl().isZero(),
                 "artifacts.downloadTokenTtl",
-                "is 0, so a download token counts as long as its offer");
+                "is 0, so a download token is valid for as long as its offer");
     }
 
     private void checkDatabase(Config config) {
@@ -134,7 +136,7 @@ final class SettingWarnings {
         warnIf(
                 !verified,
                 "database.dsn",
-                "has no sslmode=verify-full, so nobody checks which server gets the password");
+                "has no sslmode=verify-full, so the password goes to an unverified server");
     }
 
     private static boolean isLocal(String hosts) {

@@ -19,7 +19,7 @@ final class SettingsDatabase {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Settings; only the section database is read.")
+            description = "Settings file; only the database section is read.")
     private @Nullable Path config;
 
     /** Opens it for one call. */
@@ -28,7 +28,7 @@ final class SettingsDatabase {
             return work.apply(database);
         } catch (DatabaseException e) {
             throw new StartupException(
-                    "the database did not do it: %s; a new one first needs: myriarchd migrate"
+                    "database error: %s; if the database is new, first run: myriarchd migrate"
                             .formatted(TextLogFormatter.oneLine(String.valueOf(e.getMessage()))),
                     e);
         }

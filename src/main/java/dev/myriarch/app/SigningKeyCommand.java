@@ -20,15 +20,15 @@ import picocli.CommandLine.Spec;
 /** Commands for the key that signs evidence. They work in the database and need no server. */
 @Command(
         name = "signing-key",
-        description = "Changes the key that signs the evidence of rollouts.",
+        description = "Manages the key that signs rollout evidence.",
         mixinStandardHelpOptions = true,
         subcommands = SigningKeyCommand.Rotate.class)
 final class SigningKeyCommand {
     @Command(
             name = "rotate",
             description = {
-                "From now on another key signs. Prints the public keys, the new one first.",
-                "The key before is forgotten; its public half still checks what it has signed."
+                "Switches to a new signing key. Prints the public keys, the new one first.",
+                "The old private key is deleted; its public key still verifies what it signed."
             },
             mixinStandardHelpOptions = true)
     static final class Rotate implements Callable<Integer> {

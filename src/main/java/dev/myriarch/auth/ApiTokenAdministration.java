@@ -79,7 +79,7 @@ public final class ApiTokenAdministration {
         }
         if (wish.rights().role() == Role.ADMIN && wish.rights().fleets().isLimited()) {
             throw new IllegalArgumentException(
-                    "an administrator is not limited to fleets: choose operator or viewer");
+                    "an administrator can't be limited to fleets: choose operator or viewer");
         }
         String text = Tokens.create(Brand.API_TOKEN_PREFIX, random);
         ApiToken created =

@@ -50,7 +50,8 @@ final class Bcrypt implements PasswordScheme {
     static Bcrypt parse(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw new IllegalArgumentException("is no whole bcrypt hash of the form $2b$10$…");
+            throw new IllegalArgumentException(
+                    "is not a complete bcrypt hash of the form $2b$10$…");
         }
         int cost = Integer.parseInt(form.group(1));
         if (cost < LEAST_COST || cost > MOST_COST) {

@@ -25,16 +25,16 @@ public record EnrollmentTokenWish(
         require(
                 !name.isBlank() && name.length() <= LONGEST_NAME,
                 "the name must have 1 to 100 characters");
-        require(labels.size() <= MOST_LABELS, "a token gives 64 labels at most");
+        require(labels.size() <= MOST_LABELS, "a token can have at most 64 labels");
         labels.forEach((key, value) -> {
             require(
                     !key.isEmpty()
                             && key.length() <= LONGEST_KEY
                             && key.chars().noneMatch(Character::isWhitespace),
-                    "the key of a label must have 1 to 63 characters without spaces");
+                    "a label key must have 1 to 63 characters without spaces");
             require(
                     value.length() <= LONGEST_VALUE,
-                    "the value of a label must have 255 characters at most");
+                    "a label value can have at most 255 characters");
         });
     }
 

@@ -79,7 +79,7 @@ public final class OidcLogin {
         PendingLogin login = client.pending(cookie, back.state());
         String mark = USED + Sha256.hex(login.state().reveal());
         if (!marks.putIfAbsent(mark, new byte[0], OidcClient.PATIENCE)) {
-            return new Arrival.Denied("", "this sign-in was finished before");
+            return new Arrival.Denied("", "this sign-in was already completed");
         }
         ProvedUser user = client.arrive(login, back);
         Identity identity = new Identity(PROVIDER, user.issuer(), user.subject());
@@ -91,9 +91,9 @@ public final class OidcLogin {
             return new Arrival.Denied(
                     user.subject(),
                     user.groupsLeftOut()
-                            ? "the provider leaves out the groups of people with many: send app"
-                                    + " roles, and name their claim in auth.oidc.groupsClaim"
-                            : "no group or user of auth.oidc.roleMapping or fleetScopes fits");
+                            ? "the provider omits groups for users who have too many: send"
+                                    + " app roles, and name their claim in auth.oidc.groupsClaim"
+                            : "no group or user in auth.oidc.roleMapping or fleetScopes matches");
         }
         LoginOutcome outcome =
                 signIn.as(

@@ -25,7 +25,7 @@ public final class PasswordHash {
         String text = password.reveal();
         if (text.isEmpty() || text.length() > MOST_CHARACTERS) {
             throw new IllegalArgumentException(
-                    "a password has 1 to %d characters".formatted(MOST_CHARACTERS));
+                    "a password must have 1 to %d characters".formatted(MOST_CHARACTERS));
         }
         return new PasswordHash(Pbkdf2.create(text, random));
     }

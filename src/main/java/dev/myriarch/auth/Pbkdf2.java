@@ -52,7 +52,7 @@ final class Pbkdf2 implements PasswordScheme {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
             throw new IllegalArgumentException(
-                    "is no password hash of the form %s$iterations$salt$hash, nor of bcrypt"
+                    "is not a password hash: expected %s$iterations$salt$hash or bcrypt"
                             .formatted(NAME));
         }
         int iterations = Integer.parseInt(form.group(1));
@@ -64,7 +64,7 @@ final class Pbkdf2 implements PasswordScheme {
         byte[] salt = Base64.getDecoder().decode(form.group(2));
         byte[] hash = Base64.getDecoder().decode(form.group(3));
         if (salt.length != SALT_BYTES || hash.length != HASH_BYTES) {
-            throw new IllegalArgumentException("has a salt or hash of another length");
+            throw new IllegalArgumentException("has a salt or hash of the wrong length");
         }
         return new Pbkdf2(iterations, salt, hash);
     }

@@ -109,7 +109,7 @@ public final class People {
                         .noneMatch(other -> !other.id().equals(id) && isAdmin(other))) {
             throw new MyriarchException(
                     ErrorCode.PRECONDITION_FAILED,
-                    "%s is the last administrator who can sign in: make somebody else one first"
+                    "%s is the last administrator who can sign in: promote someone else first"
                             .formatted(user.displayName()));
         }
         if (!stores.users().update(id, rights, byHand, disabled)) {

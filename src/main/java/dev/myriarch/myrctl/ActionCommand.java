@@ -23,26 +23,24 @@ final class ActionCommand implements Callable<Integer> {
     private final Surroundings surroundings;
     private final String command;
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "What is to be done.")
+    @Parameters(index = "0", paramLabel = "ACTION", description = "The action to run.")
     private String action = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "NAME",
-            description =
-                    "Host name or id of an agent, name of a fleet, distribution or channel, or a"
-                            + " revision.")
+            description = "An agent (host name or ID), fleet, distribution, channel or revision.")
     private @Nullable String name;
 
     @Parameters(
             index = "2",
             arity = "0..1",
             paramLabel = "VERSION",
-            description = "Of collectors, for set-version, acknowledge and prefetch.")
+            description = "Collector version, for set-version, acknowledge and prefetch.")
     private @Nullable String version;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "For the audit log.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason, for the audit log.")
     private @Nullable String reason;
 
     @Mixin private final ServerOptions options = new ServerOptions();
@@ -64,8 +62,8 @@ final class ActionCommand implements Callable<Integer> {
                 .description(
                         about,
                         "Actions: " + ServerAction.texts(command) + ".",
-                        "Exit codes: 0 done, 1 the server refuses, 2 wrong usage or trouble, 4 not"
-                                + " signed in or not permitted, 5 no answer.");
+                        "Exit codes: 0 done, 1 refused by the server, 2 usage or other"
+                                + " error, 4 not signed in or not permitted, 5 no answer.");
         return line;
     }
 
@@ -78,7 +76,7 @@ final class ActionCommand implements Callable<Integer> {
                         .findFirst()
                         .orElseThrow(() ->
                                 CommandException.trouble(
-                                        "there is no action \"%s\"; there are %s%s"
+                                        "there is no action \"%s\"; choose from %s%s"
                                                 .formatted(
                                                         action,
                                                         ServerAction.texts(command),
@@ -139,7 +137,7 @@ final class ActionCommand implements Callable<Integer> {
                 yield new Call(Map.of(), body);
             }
             case CONFIRM -> {
-                body.put("revision", Value.of(needed(name, "the revision that waits")));
+                body.put("revision", Value.of(needed(name, "the revision to confirm")));
                 yield new Call(Map.of(), body);
             }
             case STOP_CHANGES, ALLOW_CHANGES -> {
@@ -152,7 +150,7 @@ final class ActionCommand implements Callable<Integer> {
     }
 
     private Map<String, String> agent() {
-        return Map.of("id", needed(name, "the host name or the id of an agent"));
+        return Map.of("id", needed(name, "an agent's host name or ID"));
     }
 
     private Call fleet(Map<String, Value> body) {

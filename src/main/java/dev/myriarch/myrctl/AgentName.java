@@ -35,7 +35,7 @@ final class AgentName {
         List<Value> agents = Fields.list(page, "items");
         if (agents.isEmpty()) {
             throw CommandException.negative(
-                    "there is no agent on a host \"%s\"; \"myrctl get agents\" lists them"
+                    "there is no agent on host \"%s\"; \"myrctl get agents\" lists them"
                             .formatted(given));
         }
         if (agents.size() > 1) {

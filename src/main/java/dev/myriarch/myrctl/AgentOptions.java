@@ -18,21 +18,21 @@ final class AgentOptions {
     @Option(
             names = "--sample",
             paramLabel = "NAME",
-            description = "A sample agent of the repository.")
+            description = "A sample agent from the repository.")
     private @Nullable String sample;
 
     @Option(
             names = "--attr",
             paramLabel = "KEY=VALUE",
             description =
-                    "An attribute as the agent reports it, on top of those of the sample;"
-                            + " labels.KEY is a label of its enrollment token. May repeat.")
+                    "An agent attribute, added to the sample's; labels.KEY sets an"
+                            + " enrollment token label. Repeatable.")
     private Map<String, String> attributes = new LinkedHashMap<>();
 
     @Option(
             names = "--label",
             paramLabel = "KEY=VALUE",
-            description = "A label of its enrollment token, as --attr labels.KEY. May repeat.")
+            description = "An enrollment token label; same as --attr labels.KEY. Repeatable.")
     private Map<String, String> tokenLabels = new LinkedHashMap<>();
 
     /** Whether the call names an agent. */
@@ -54,7 +54,7 @@ final class AgentOptions {
         if (!isGiven()) {
             throw CommandException.trouble(
                     "which agent? Give --attr KEY=VALUE or --sample NAME"
-                            + names(snapshot).map(names -> "; there are " + names).orElse(""));
+                            + names(snapshot).map(names -> "; choose from " + names).orElse(""));
         }
         Map<String, String> reported = new LinkedHashMap<>();
         Map<String, String> labels = new LinkedHashMap<>();
@@ -93,7 +93,7 @@ final class AgentOptions {
                                         .formatted(
                                                 name,
                                                 names(snapshot)
-                                                        .map(names -> "; there are " + names)
+                                                        .map(names -> "; choose from " + names)
                                                         .orElse(""))));
     }
 

@@ -10,7 +10,7 @@ final class AnswerOption {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "Form of the answer; json is for programs.")
+            description = "Output format; use json in scripts.")
     private @Nullable String output;
 
     /** Whether the answer is JSON instead of {@code other}, the form for people. */
@@ -25,7 +25,7 @@ final class AnswerOption {
         String chosen = Optional.ofNullable(output).orElse(forms.getFirst());
         if (!forms.contains(chosen)) {
             throw CommandException.trouble(
-                    "there is no output format \"%s\" here; there are %s"
+                    "there is no output format \"%s\" here; choose from %s"
                             .formatted(chosen, String.join(", ", forms)));
         }
         return chosen;

@@ -23,12 +23,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "audit",
         description = {
-            "Says whether somebody changed, removed or inserted lines of an exported audit log.",
-            "The file is a whole log as NDJSON, as the page of the audit log gives it without"
-                    + " filters. No server is asked.",
+            "Checks an exported audit log for changed, removed or inserted lines.",
+            "Takes an unfiltered NDJSON export from the audit log page. Works offline.",
             "Actions: verify.",
-            "Exit codes: 0 every entry is as it was written, 1 the file was changed; each finding is"
-                    + " a line, 2 wrong usage or trouble."
+            "Exit codes: 0 all entries are intact, 1 the file was changed (one line per"
+                    + " finding), 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -40,21 +39,21 @@ final class AuditCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "ACTION", description = "verify.")
     private String action = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The export; - for the input.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The export; - for standard input.")
     private String file = "";
 
     @Option(
             names = "--after",
             paramLabel = "POSITION:HASH",
             description =
-                    "The end of the file before this one, where older entries were removed: then the"
-                            + " oldest entry is checked, too.")
+                    "The previous export's end value, if older entries were removed; lets"
+                            + " the oldest entry be checked too.")
     private @Nullable String after;
 
     @Option(
             names = "--end",
             paramLabel = "POSITION:HASH",
-            description = "An end of the log that somebody noted: it must be in the file.")
+            description = "An end value noted earlier; the file must contain it.")
     private @Nullable String noted;
 
     AuditCommand(Surroundings surroundings) {
@@ -65,7 +64,7 @@ final class AuditCommand implements Callable<Integer> {
     public Integer call() {
         if (!action.equals("verify")) {
             throw CommandException.trouble(
-                    "there is no action \"%s\"; there is verify".formatted(action));
+                    "there is no action \"%s\"; use verify".formatted(action));
         }
         ExportCheck check = new ExportCheck(link("--after", after), link("--end", noted));
         read(check);
@@ -80,11 +79,11 @@ final class AuditCommand implements Callable<Integer> {
                                 CommandException.trouble("%s has no entries".formatted(file)));
         if (check.checked() == 0) {
             throw CommandException.trouble(
-                    "the entry of %s follows one that is not there, so nothing was checked: export the log"
+                    "the only entry in %s follows a missing one, so nothing was checked: export the log"
                                     .formatted(file)
-                            + " without filters, or give the end of the file before with --after");
+                            + " without filters, or pass the previous export's end value with --after");
         }
-        surroundings.out().println("OK: entries that are as they were written: " + check.checked());
+        surroundings.out().println("OK: intact entries: " + check.checked());
         check.remarks().forEach(remark -> surroundings.out().println(Answers.plain(remark)));
         surroundings.out().println("end: %d:%s".formatted(end.position(), end.hash()));
         return 0;

@@ -67,7 +67,7 @@ final class BrowserLogin {
             code = await(socket);
         } catch (SocketTimeoutException late) {
             throw CommandException.trouble(
-                    "nobody came back from the browser within %d minutes"
+                    "the browser sign-in timed out after %d minutes"
                             .formatted(PATIENCE.toMinutes()));
         } catch (IOException e) {
             throw CommandException.trouble("the browser cannot return to this program: " + e);
@@ -111,7 +111,7 @@ final class BrowserLogin {
             String text =
                     found
                             ? "myrctl has what it needs. You can close this tab."
-                            : "This is myrctl, which waits for another address.";
+                            : "This is not the address that myrctl is waiting for.";
             browser.getOutputStream()
                     .write(
                             "HTTP/1.1 %s\r\nContent-Type: text/plain; charset=utf-8\r\nContent-Length: %d\r\nConnection: close\r\n\r\n%s"

@@ -48,21 +48,21 @@ final class CheckOnce {
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description = "For check: stands for [[ hosts ]]; may repeat.")
+            description = "For check: a value for [[ hosts ]]; repeatable.")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--other",
             paramLabel = "HOST",
-            description = "For check: stands for [[ others ]]; may repeat.")
+            description = "For check: a value for [[ others ]]; repeatable.")
     private List<String> others = new ArrayList<>();
 
     @Option(
             names = "--before",
             paramLabel = "DURATION",
             description =
-                    "For check: how long ago \"before\" is; in a rollout it is the begin of the wave"
-                            + " (default: ${DEFAULT-VALUE}).")
+                    "For check: how long ago \"before\" is; in a rollout it is the start"
+                            + " of the wave (default: ${DEFAULT-VALUE}).")
     private String before = "1h";
 
     /**
@@ -99,7 +99,7 @@ final class CheckOnce {
                 surroundings
                         .err()
                         .println(
-                                "%s: asks the agents of a rollout, so there is nothing to ask now"
+                                "%s: skipped; it needs the agents of a running rollout"
                                         .formatted(each.place()));
             }
         }
@@ -150,7 +150,7 @@ final class CheckOnce {
                 others.isEmpty() && !query.with(List.of(), List.of("a")).equals(none);
         if (missesHosts || missesOthers) {
             throw CommandException.trouble(
-                    "%s: the query is about the hosts of a rollout; name some with %s"
+                    "%s: the query needs hosts; name some with %s"
                             .formatted(found.place(), missesHosts ? "--host" : "--other"));
         }
     }

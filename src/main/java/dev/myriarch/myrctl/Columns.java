@@ -134,7 +134,7 @@ enum Columns {
                 .findFirst()
                 .orElseThrow(() ->
                         CommandException.trouble(
-                                "there is no list \"%s\"; there are %s"
+                                "there is no list \"%s\"; choose from %s"
                                         .formatted(
                                                 text,
                                                 Arrays.stream(values())

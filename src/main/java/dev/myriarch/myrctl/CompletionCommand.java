@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
         description = {
             "Prints a script that completes commands and options in bash and zsh.",
             "In bash: source <(myrctl completion)",
-            "In zsh the same, after: autoload -U +X bashcompinit && bashcompinit",
-            "Exit codes: 0 printed, 2 wrong usage or trouble."
+            "In zsh, first run: autoload -U +X bashcompinit && bashcompinit",
+            "Exit codes: 0 printed, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)

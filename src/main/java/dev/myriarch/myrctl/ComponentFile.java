@@ -42,7 +42,7 @@ final class ComponentFile {
         ComponentSet components = new ComponentSet(types);
         if (components.isEmpty()) {
             throw CommandException.trouble(
-                    "%s names no component; it is the output of \"otelcol components\", or a map of"
+                    "%s lists no components; expected the output of \"otelcol components\", or a map of"
                                     .formatted(shown)
                             + " receivers, processors, exporters, connectors and extensions to"
                             + " lists of types");

@@ -12,7 +12,7 @@ final class Consent {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask first. A pipeline needs it: nobody can be asked there.")
+            description = "Skips the confirmation prompt. Required in CI.")
     private boolean isGiven;
 
     /**
@@ -24,7 +24,7 @@ final class Consent {
         }
         if (!surroundings.hasPerson()) {
             throw CommandException.trouble(
-                    "nobody can be asked here whether this is meant, so add --yes");
+                    "can't ask for confirmation without a terminal, so add --yes");
         }
         surroundings.err().print(question + "? [y/N] ");
         surroundings.err().flush();

@@ -11,8 +11,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "context",
         description = {
-            "Lists the servers that you signed in to, or chooses the one that commands ask.",
-            "Exit codes: 0 done, 1 there is no such context, 2 wrong usage or trouble."
+            "Lists the servers you have signed in to, or switches to one.",
+            "Exit codes: 0 done, 1 there is no such context, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -26,7 +26,7 @@ final class ContextCommand implements Callable<Integer> {
             description = "The context to use from now on.")
     private @Nullable String name;
 
-    @Option(names = "--remove", description = "Forget it and its token instead.")
+    @Option(names = "--remove", description = "Removes the context and its token instead.")
     private boolean remove;
 
     ContextCommand(Surroundings surroundings) {

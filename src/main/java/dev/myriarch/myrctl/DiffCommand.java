@@ -23,10 +23,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "diff",
         description = {
-            "Renders two folders, or two Git revisions of one, for the sample agents of both and"
-                    + " shows each distinct change once, with the agents that it concerns.",
-            "Exit codes: 0 no difference, 1 differs, 2 wrong usage, a side that is not valid, or"
-                    + " trouble."
+            "Renders two folders or Git revisions for their sample agents and shows each"
+                    + " distinct change once, with the agents it affects.",
+            "Exit codes: 0 no difference, 1 differs, 2 an invalid side, usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -39,7 +38,7 @@ final class DiffCommand implements Callable<Integer> {
     @Option(
             names = "--sample",
             paramLabel = "NAME",
-            description = "Only this sample agent. May repeat.")
+            description = "Only this sample agent. Repeatable.")
     private List<String> samples = new ArrayList<>();
 
     @Option(
@@ -51,10 +50,10 @@ final class DiffCommand implements Callable<Integer> {
     @Option(
             names = "--components",
             paramLabel = "FILE",
-            description = "What the collectors contain, for samples that do not say so.")
+            description = "Available collector components, for samples that don't list any.")
     private @Nullable Path components;
 
-    @Option(names = "--stat", description = "Only counts lines.")
+    @Option(names = "--stat", description = "Shows line counts only.")
     private boolean stat;
 
     @Option(

@@ -23,23 +23,23 @@ final class DiffSides {
             arity = "0..2",
             paramLabel = "BASE|A..B|DIR",
             description = {
-                "Two folders, the first as it was (the second is by default gitops, or the current one).",
-                "A..B and a folder: two revisions of it in its Git repository; with A...B the first"
-                        + " is where they parted, B is HEAD by default.",
-                "With --base only the folder (default: gitops, or the current one)."
+                "Two folders, old then new (default for new: gitops, or the current folder).",
+                "Or A..B and a folder, to compare two Git revisions; A...B starts at their"
+                        + " merge base. B defaults to HEAD.",
+                "With --base, just the folder (default: gitops, or the current one)."
             })
     private List<String> arguments = List.of();
 
     @Option(
             names = "--base",
             paramLabel = "REV",
-            description = "Compares the folder with what this Git revision has there.")
+            description = "Compares the folder with this Git revision.")
     private @Nullable String base;
 
     @Option(
             names = "--head",
             paramLabel = "REV",
-            description = "With --base: this revision instead of the folder as it is.")
+            description = "With --base: uses this revision instead of the working tree.")
     private @Nullable String head;
 
     /** Both sides, valid. */
@@ -52,7 +52,7 @@ final class DiffSides {
         Optional<String> first = arguments.stream().findFirst();
         if (base != null) {
             if (arguments.size() > 1) {
-                throw CommandException.trouble("--base compares one folder; two are named");
+                throw CommandException.trouble("--base takes one folder, not two");
             }
             Path folder = first.map(Path::of).orElseGet(surroundings::repository);
             return new Reading(surroundings, components, folder)

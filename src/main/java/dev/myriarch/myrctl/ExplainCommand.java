@@ -20,11 +20,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explain",
         description = {
-            "Says what an issue code means, with an example and what to do, or what a field of an"
-                    + " object takes. With --sample or --attr it says where the values of a"
-                    + " configuration come from.",
-            "Exit codes: 0 explained, 1 no fleet, no configuration or no such value, 2 wrong usage"
-                    + " or trouble."
+            "Explains an issue code, with an example and a fix, or an object field. With"
+                    + " --sample or --attr, shows where configuration values come from.",
+            "Exit codes: 0 explained, 1 no fleet, no configuration or no such value, 2"
+                    + " usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -40,9 +39,9 @@ final class ExplainCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "CODE|KIND.PATH|PATH",
             description =
-                    "A code such as unknown_field, or a field such as Fleet.spec.update; without"
-                            + " one all codes are listed. For an agent the path of values, such as"
-                            + " service::pipelines::logs; \"all\" for all.")
+                    "A code such as unknown_field, or a field such as Fleet.spec.update;"
+                            + " omit it to list all codes. For an agent: a path such as"
+                            + " service::pipelines::logs, or \"all\".")
     private @Nullable String code;
 
     @Parameters(
@@ -50,8 +49,8 @@ final class ExplainCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "DIR",
             description =
-                    "Folder with the GitOps objects (default: gitops when it is here, else the current"
-                            + " one).")
+                    "Folder with the GitOps objects (default: gitops if it exists, else"
+                            + " the current folder).")
     private @Nullable Path folder;
 
     ExplainCommand(Surroundings surroundings) {
@@ -97,10 +96,8 @@ final class ExplainCommand implements Callable<Integer> {
                                                 Nearest.to(wanted, IssueCode.codes())
                                                         .map(near -> "; did you mean " + near + "?")
                                                         .orElse(
-                                                                "; \"myrctl explain\" lists them,"
-                                                                        + " and \"myrctl explain"
-                                                                        + " Fleet\" the fields of"
-                                                                        + " fleets"))));
+                                                                "; \"myrctl explain\" lists them, and \"myrctl"
+                                                                        + " explain Fleet\" lists fleet fields"))));
     }
 
     private void list(boolean json) {

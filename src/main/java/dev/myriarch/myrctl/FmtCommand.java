@@ -30,11 +30,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "fmt",
         description = {
-            "Puts the files of a repository into one form: indentation, blank lines, line ends, and"
-                    + " the fields of objects in the order of the reference. Comments stay, and so does"
-                    + " what the files say.",
-            "Exit codes: 0 done or formatted already, 1 with --check a file is not formatted, or a"
-                    + " file cannot be formatted, 2 wrong usage or trouble."
+            "Formats the files in a repository: indentation, blank lines, line endings and"
+                    + " field order. Comments and meaning are preserved.",
+            "Exit codes: 0 done or already formatted, 1 a file cannot be formatted or"
+                    + " fails --check, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -47,14 +46,14 @@ final class FmtCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "PATH",
             description =
-                    "Folders with GitOps objects, or single files (default: gitops when it is"
-                            + " here, else the current folder).")
+                    "Folders with GitOps objects, or single files (default: gitops if it"
+                            + " exists, else the current folder).")
     private List<Path> paths = new ArrayList<>();
 
-    @Option(names = "--check", description = "Changes nothing and says what is not formatted.")
+    @Option(names = "--check", description = "Lists unformatted files without changing them.")
     private boolean check;
 
-    @Option(names = "--diff", description = "Changes nothing and shows what would change.")
+    @Option(names = "--diff", description = "Shows the changes without making them.")
     private boolean diff;
 
     FmtCommand(Surroundings surroundings) {

@@ -21,10 +21,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description = {
-            "Lists agents, fleets, blueprints, rollouts, releases, channels or tokens of a server.",
-            "With -o they come as table, wide, json, csv or name.",
-            "Exit codes: 0 listed, 2 wrong usage or trouble, 3 timed out, 4 not signed"
-                    + " in or not permitted, 5 no answer."
+            "Lists a server's agents, fleets, blueprints, rollouts, releases, channels or tokens.",
+            "Output formats (-o): table, wide, json, csv or name.",
+            "Exit codes: 0 listed, 2 usage or other error, 3 timed out, 4 not signed in or"
+                    + " not permitted, 5 no answer."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -46,25 +46,27 @@ final class GetCommand implements Callable<Integer> {
             names = {"-f", "--filter"},
             paramLabel = "NAME=VALUE",
             description =
-                    "A filter of the API, which is also in the address of the page in the web UI,"
-                            + " such as status=offline; may repeat.")
+                    "An API filter such as status=offline, as seen in web UI URLs; repeatable.")
     private @Nullable List<String> filters;
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most this many; 50 by default.")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Maximum number of items (default: 50).")
     private int limit = 50;
 
-    @Option(names = "--all", description = "All of them, however many.")
+    @Option(names = "--all", description = "Lists all items.")
     private boolean all;
 
     @Option(
             names = {"-w", "--watch"},
-            description = "Go on, and print what is new or changes.")
+            description = "Keeps running and prints new and changed items.")
     private boolean watch;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to watch, such as 30m; a day when missing.")
+            description = "How long to watch, such as 30m (default: 24h).")
     private String timeout = "24h";
 
     @Mixin private final ServerOptions options = new ServerOptions();
@@ -91,7 +93,7 @@ final class GetCommand implements Callable<Integer> {
                 surroundings
                         .err()
                         .println(
-                                "%d of %d; --all shows the others"
+                                "%d of %d; --all shows the rest"
                                         .formatted(found.items().size(), found.total()));
             }
             return 0;
@@ -103,7 +105,7 @@ final class GetCommand implements Callable<Integer> {
         Map<String, List<String>> known = new HashMap<>();
         return new RolloutWatch(RolloutCommand.duration(timeout))
                 .until(
-                        "the list was watched for " + timeout,
+                        "stopped watching after " + timeout,
                         () -> {
                             List<Value> items = find(server, columns).items();
                             List<String> lines = lines(form, columns, items);
@@ -176,7 +178,7 @@ final class GetCommand implements Callable<Integer> {
             int equals = filter.indexOf('=');
             if (equals < 1) {
                 throw CommandException.trouble(
-                        "a filter has the form NAME=VALUE, unlike \"%s\"".formatted(filter));
+                        "a filter must be NAME=VALUE, not \"%s\"".formatted(filter));
             }
             parameters.add(
                     new Parameter(filter.substring(0, equals), filter.substring(equals + 1)));

@@ -22,8 +22,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "graph",
         description =
-                "Draws which fleets, blueprints, policies and executors belong together, as a Mermaid"
-                        + " flowchart or as json.",
+                "Shows how fleets, blueprints, policies and executors are linked, as a"
+                        + " Mermaid flowchart or JSON.",
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class GraphCommand implements Callable<Integer> {

@@ -34,12 +34,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Makes blueprints, fleets and sample agents of collector configurations that you have."
-                    + " Similar ones share a blueprint: values that differ become parameters, parts"
-                    + " that only some have become fragments. Comments stay.",
-            "Then it renders the result for each configuration and compares. Never overwrites.",
-            "Exit codes: 0 all render to what they were, 1 some do not or a file already exists, 2"
-                    + " wrong usage or trouble."
+            "Turns existing collector configurations into blueprints, fleets and sample"
+                    + " agents. Similar ones share a blueprint: differing values become"
+                    + " parameters, optional parts become fragments. Comments are preserved.",
+            "Then renders each result and compares it with the original. Never overwrites.",
+            "Exit codes: 0 all match their originals, 1 some do not or a file already"
+                    + " exists, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -49,7 +49,7 @@ final class ImportCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "CONFIG",
-            description = "Configurations as collectors read them.")
+            description = "Collector configuration files.")
     private List<Path> paths = new ArrayList<>();
 
     @Option(
@@ -68,8 +68,8 @@ final class ImportCommand implements Callable<Integer> {
             names = "--collector-version",
             paramLabel = "VERSION",
             description =
-                    "The release that the collectors run, for the checks of settings (default: the"
-                            + " one that is described best).")
+                    "The collector version to check settings against (default: the best"
+                            + " documented one).")
     private @Nullable String collectorVersion;
 
     ImportCommand(Surroundings surroundings) {
@@ -102,7 +102,7 @@ final class ImportCommand implements Callable<Integer> {
         surroundings
                 .out()
                 .println(
-                        "next: let the selectors in %s take your agents, then \"myrctl validate %s\""
+                        "next: edit the selectors in %s to match your agents, then run \"myrctl validate %s\""
                                 .formatted(
                                         surroundings.shown(folder.resolve("fleets")),
                                         surroundings.shown(folder)));
@@ -161,7 +161,7 @@ final class ImportCommand implements Callable<Integer> {
                         .filter(each -> each.name().equals(source.name()))
                         .findFirst();
         if (fleet.isEmpty() || sample.isEmpty()) {
-            return Optional.of("no fleet could be made; please report it");
+            return Optional.of("could not create a fleet; please report it");
         }
         RenderResult result =
                 snapshot.render(

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Writes a small valid repository and the files that check it in CI. Never overwrites.",
-            "Exit codes: 0 written, 1 a file already exists, 2 wrong usage or trouble."
+            "Exit codes: 0 written, 1 a file already exists, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -44,7 +44,7 @@ final class InitCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Folder that is created or filled (default: the current one).")
+            description = "Folder to write to, created if needed (default: the current one).")
     private Path folder = Path.of("");
 
     @Option(
@@ -92,7 +92,7 @@ final class InitCommand implements Callable<Integer> {
         surroundings
                 .out()
                 .println(
-                        "now \"myrctl validate %s\" checks it"
+                        "next: run \"myrctl validate %s\""
                                 .formatted(surroundings.shown(folder.resolve("gitops"))));
         return 0;
     }

@@ -24,11 +24,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "login",
         description = {
-            "Signs in to a server with an API token, or with --browser, and remembers both.",
-            "The token comes from --token-file, else from MYRCTL_TOKEN, else from the standard"
-                    + " input; never from an argument, which others on the machine can see.",
-            "Exit codes: 0 signed in, 2 wrong usage or trouble, 4 the server refuses the token, 5"
-                    + " no answer."
+            "Signs in to a server with an API token or --browser, and saves the login as a"
+                    + " context.",
+            "Reads the token from --token-file, MYRCTL_TOKEN or standard input, in that"
+                    + " order; never from an argument, which other users could see.",
+            "Exit codes: 0 signed in, 2 usage or other error, 4 token refused, 5 no answer."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -40,10 +40,13 @@ final class LoginCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "URL",
-            description = "Where people open the web UI, such as https://myriarch.example.")
+            description = "Server URL, such as https://myriarch.example.")
     private String url = "";
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the context; the host.")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Context name (default: the host name).")
     private @Nullable String name;
 
     @Option(names = "--token-file", paramLabel = "FILE", description = "File with the token.")
@@ -57,7 +60,8 @@ final class LoginCommand implements Callable<Integer> {
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description = "Authorities (PEM) to trust for this server instead of the usual ones.")
+            description =
+                    "CA certificates (PEM) to trust for this server instead of the system CAs.")
     private @Nullable Path caFile;
 
     LoginCommand(Surroundings surroundings) {
@@ -103,8 +107,8 @@ final class LoginCommand implements Callable<Integer> {
                         .orElseGet(this::typed);
         if (token.reveal().isEmpty()) {
             throw CommandException.trouble(
-                    "there is no token on the standard input; --browser signs you in without one,"
-                            + " --token-file names a file with one");
+                    "there is no token on standard input; use --token-file, or sign in"
+                            + " with --browser");
         }
         return token;
     }
@@ -114,7 +118,7 @@ final class LoginCommand implements Callable<Integer> {
             byte[] input = surroundings.in().readNBytes(LONGEST_TOKEN);
             return new Secret(new String(input, StandardCharsets.UTF_8).strip());
         } catch (IOException e) {
-            throw CommandException.trouble("the standard input cannot be read: " + e);
+            throw CommandException.trouble("standard input cannot be read: " + e);
         }
     }
 }

@@ -11,8 +11,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "manual",
         description = {
-            "Prints a page of the manual for man: myrctl manual validate | man -l -",
-            "Exit codes: 0 printed, 2 wrong usage or trouble."
+            "Prints a man page: myrctl manual validate | man -l -",
+            "Exit codes: 0 printed, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -23,7 +23,7 @@ final class ManualCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "COMMAND",
-            description = "The command; without one the page of myrctl.")
+            description = "The command (default: myrctl itself).")
     private @Nullable String command;
 
     ManualCommand(Surroundings surroundings) {

@@ -21,9 +21,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "match",
         description = {
-            "Says which fleet matches an agent, why the others do not, and in which wave of a rollout"
-                    + " the agent would be.",
-            "Exit codes: 0 one fleet matches, 1 none does, 2 wrong usage or trouble."
+            "Shows which fleet matches an agent, why the others don't, and which rollout"
+                    + " wave the agent would be in.",
+            "Exit codes: 0 one fleet matches, 1 none does, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)

@@ -13,10 +13,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "mcp",
         description = {
-            "Lets an assistant look into a server, with the rights of your context. It speaks the"
-                    + " Model Context Protocol on standard input and output; assistants start it"
-                    + " themselves.",
-            "Exit codes: 0 the assistant has ended it, 2 wrong usage or trouble, 4 not signed in."
+            "Lets an assistant inspect a server with your permissions. Speaks the Model"
+                    + " Context Protocol on standard input and output; assistants start it themselves.",
+            "Exit codes: 0 closed by the assistant, 2 usage or other error, 4 not signed in."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)

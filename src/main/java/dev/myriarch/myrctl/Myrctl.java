@@ -15,16 +15,17 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "myrctl",
         description = {
-            "Checks and renders a GitOps repository as the server would, and steers a server."
+            "Checks and renders a GitOps repository as the server would, and controls a running"
+                    + " server."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class,
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "Exit codes: 0 done or no difference, 1 a negative answer (not valid, differs, no"
-                    + " fleet), 2 wrong usage or trouble. Commands that talk to a server also have 3"
-                    + " timed out, 4 not signed in or not permitted, 5 no answer."
+            "Exit codes: 0 done or no difference, 1 a negative answer (not valid, differs,"
+                    + " no fleet), 2 usage or other error. Commands that talk to a server also"
+                    + " have 3 timed out, 4 not signed in or not permitted, 5 no answer."
         })
 public final class Myrctl {
     private static final int WIDTH = 100;
@@ -89,7 +90,7 @@ public final class Myrctl {
         surroundings.err().println("myrctl: " + problem.getMessage());
         UnmatchedArgumentException.printSuggestions(problem, surroundings.err());
         String command = problem.getCommandLine().getCommandSpec().qualifiedName();
-        surroundings.err().println("\"%s --help\" shows what there is".formatted(command));
+        surroundings.err().println("see \"%s --help\" for usage".formatted(command));
         return CommandException.TROUBLE;
     }
 

@@ -18,8 +18,8 @@ final class OutputOption {
             names = {"-o", "--output"},
             paramLabel = "FORMAT[=FILE]",
             description =
-                    "text, json, github, gitlab, junit, sarif or markdown (default: text). May"
-                            + " repeat; only one goes to the standard output.")
+                    "text, json, github, gitlab, junit, sarif or markdown (default: text)."
+                            + " Repeatable; only one goes to standard output.")
     private List<String> outputs = new ArrayList<>();
 
     /** A report that somebody wants; without a file it goes to the standard output. */
@@ -72,8 +72,8 @@ final class OutputOption {
         List<Target> targets = outputs.stream().map(OutputOption::target).toList();
         if (targets.stream().filter(each -> each.file().isEmpty()).count() > 1) {
             throw CommandException.trouble(
-                    "only one --output goes to the standard output; give the others a file, such as"
-                            + " junit=report.xml");
+                    "only one --output goes to standard output; give the others a file,"
+                            + " such as junit=report.xml");
         }
         return targets;
     }
@@ -85,7 +85,7 @@ final class OutputOption {
                 ReportFormat.of(name)
                         .orElseThrow(() ->
                                 CommandException.trouble(
-                                        "there is no output format \"%s\"; there are %s"
+                                        "there is no output format \"%s\"; choose from %s"
                                                 .formatted(
                                                         name,
                                                         String.join(", ", ReportFormat.names()))));

@@ -24,11 +24,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "plan",
         description = {
-            "Asks a server what the files of a folder, or a branch of its repository, would do to"
-                    + " its agents: who loses a fleet, who gets which change, in which waves and how"
-                    + " long that takes. Nothing is changed.",
-            "Exit codes: 0 the revision is valid, 1 it is not, 2 wrong usage or trouble, 4 not"
-                    + " signed in or not permitted, 5 no answer."
+            "Previews what a folder or branch would do to a server's agents: which lose"
+                    + " their fleet, which get what change, in which waves and how long it would"
+                    + " take. Changes nothing.",
+            "Exit codes: 0 the revision is valid, 1 it is not, 2 usage or other error, 4"
+                    + " not signed in or not permitted, 5 no answer."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -40,15 +40,14 @@ final class PlanCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "DIR",
             description =
-                    "Folder with the GitOps objects (default: gitops when it is here, else the current"
-                            + " one).")
+                    "Folder with the GitOps objects (default: gitops if it exists, else"
+                            + " the current folder).")
     private @Nullable Path folder;
 
     @Option(
             names = "--branch",
             paramLabel = "NAME",
-            description =
-                    "A branch of the repository that the server follows, instead of a folder.")
+            description = "A branch of the server's repository, instead of a folder.")
     private @Nullable String branch;
 
     @Option(names = "--stat", description = "Leaves out the changed lines.")

@@ -168,7 +168,7 @@ final class PlanText {
             lines.add("ends the rollout " + replaces);
         }
         if (!follows.isEmpty()) {
-            lines.add("begins after the rollout " + follows);
+            lines.add("starts after the rollout " + follows);
         }
         String version = plain(fleet, "version.to");
         if (!version.isEmpty()) {
@@ -184,7 +184,7 @@ final class PlanText {
 
     private static String end(String earliest, String latest) {
         if (earliest.isEmpty()) {
-            return "nobody knows when it is done";
+            return "finish time unknown";
         }
         return latest.isEmpty()
                 ? "done at %s at the earliest".formatted(earliest)

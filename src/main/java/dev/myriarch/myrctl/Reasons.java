@@ -13,7 +13,7 @@ final class Reasons {
     static String of(IOException problem) {
         return switch (problem) {
             case NoSuchFileException _ -> "it does not exist";
-            case AccessDeniedException _ -> "there is no permission";
+            case AccessDeniedException _ -> "permission denied";
             case FileSystemException other when other.getReason() != null -> other.getReason();
             default ->
                     Optional.ofNullable(problem.getMessage())

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         name = "render",
         description = {
             "Prints the configuration that the server would offer an agent, byte for byte.",
-            "Exit codes: 0 rendered, 1 no fleet or no configuration, 2 wrong usage or trouble."
+            "Exit codes: 0 rendered, 1 no fleet or no configuration, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -53,8 +53,7 @@ final class RenderCommand implements Callable<Integer> {
             names = "--param",
             paramLabel = "KEY=VALUE",
             description =
-                    "A parameter value that wins over all others; YAML, except for strings. May"
-                            + " repeat.")
+                    "Overrides a parameter; the value is YAML, except for strings. Repeatable.")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
     RenderCommand(Surroundings surroundings) {
@@ -153,7 +152,8 @@ final class RenderCommand implements Callable<Integer> {
             return documents.isEmpty() ? Value.ofNull() : documents.getFirst().toValue();
         } catch (YamlException e) {
             throw CommandException.trouble(
-                    "the value of --param %s is no YAML: %s".formatted(name, e.getMessage()));
+                    "the value of --param %s is not valid YAML: %s"
+                            .formatted(name, e.getMessage()));
         }
     }
 

@@ -59,7 +59,7 @@ record RenderingChange(Kind kind, List<String> samples) {
     private static String sum(List<RenderingChange> changes) {
         int agents = changes.stream().mapToInt(each -> each.samples.size()).sum();
         return changes.isEmpty()
-                ? "no sample agent gets another configuration"
+                ? "no sample agent's configuration changes"
                 : "%d distinct change%s for %d sample agent%s"
                         .formatted(
                                 changes.size(),

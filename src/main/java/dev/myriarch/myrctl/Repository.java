@@ -110,7 +110,7 @@ record Repository(String folder, String revision, SnapshotValidator.Result resul
         surroundings
                 .err()
                 .println(
-                        "the repository is not valid; without what has errors%s. \"myrctl validate\" says more"
+                        "the repository is not valid; skipping what has errors%s. Run \"myrctl validate\" for details"
                                 .formatted(left.isEmpty() ? "" : ": " + String.join(", ", left)));
         return exitCode;
     }

@@ -14,19 +14,19 @@ final class RepositoryOptions {
             arity = "0..1",
             paramLabel = "DIR",
             description =
-                    "Folder with the GitOps objects (default: gitops when it is here, else the current"
-                            + " one).")
+                    "Folder with the GitOps objects (default: gitops if it exists, else"
+                            + " the current folder).")
     private @Nullable Path folder;
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "The same folder, as an option.")
+    @Option(names = "--dir", paramLabel = "DIR", description = "Same as DIR.")
     private @Nullable Path sameFolder;
 
     @Option(
             names = "--components",
             paramLabel = "FILE",
             description =
-                    "What the collectors contain, for samples that do not say so: the output of"
-                            + " \"otelcol components\", or a map of kinds to lists of types.")
+                    "Available collector components, for samples that don't list any: the"
+                            + " output of \"otelcol components\", or a map of kinds to lists of types.")
     private @Nullable Path components;
 
     Repository read(Surroundings surroundings) {

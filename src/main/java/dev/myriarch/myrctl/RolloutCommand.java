@@ -24,21 +24,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rollout",
         description = {
-            "Shows, follows and steers rollouts.",
+            "Shows, watches and controls rollouts.",
             "Actions: list, watch, evidence, approve, pause, resume, abort, retry, rollback,"
                     + " override-freeze, check.",
-            "check asks once what the checks of a policy ask: myrctl rollout check FILE. No server of"
-                    + " myriarch is asked.",
-            "Exit codes: 0 done, 1 the server refuses or the watched rollout did not complete, 2"
-                    + " wrong usage or trouble, 3 timed out, 4 not signed in or not permitted, 5 no"
-                    + " answer."
+            "myrctl rollout check FILE runs a policy's checks once, without a myriarch server.",
+            "Exit codes: 0 done, 1 refused by the server or the watched rollout did not"
+                    + " complete, 2 usage or other error, 3 timed out, 4 not signed in or not"
+                    + " permitted, 5 no answer."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class RolloutCommand implements Callable<Integer> {
     private final Surroundings surroundings;
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "What is to be done.")
+    @Parameters(index = "0", paramLabel = "ACTION", description = "The action to run.")
     private String action = "";
 
     @Parameters(
@@ -46,23 +45,26 @@ final class RolloutCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "ROLLOUT",
             description =
-                    "Its id, or the name of a fleet for its newest rollout. For check: a file with a"
-                            + " policy, or the folder of the repository.")
+                    "Rollout ID, or a fleet name for its latest rollout. For check: a"
+                            + " policy file or the repository folder.")
     private @Nullable String name;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "For timeline and audit log.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Reason, for the timeline and the audit log.")
     private @Nullable String reason;
 
     @Option(
             names = "--expect-status",
             paramLabel = "STATUS",
-            description = "Do it only while the rollout has this status.")
+            description = "Acts only if the rollout has this status.")
     private @Nullable String expected;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to watch, such as 30m; a day when missing.")
+            description = "How long to watch, such as 30m (default: 24h).")
     private String timeout = "24h";
 
     @Mixin private final CheckOnce check = new CheckOnce();
@@ -112,7 +114,7 @@ final class RolloutCommand implements Callable<Integer> {
         Value end =
                 new RolloutWatch(duration(timeout))
                         .until(
-                                "the rollout goes on",
+                                "the rollout is still running",
                                 () -> {
                                     Value rollout = RolloutWatch.find(server, id);
                                     String line = RolloutWatch.line(rollout);
@@ -149,7 +151,7 @@ final class RolloutCommand implements Callable<Integer> {
                         .findFirst()
                         .orElseThrow(() ->
                                 CommandException.trouble(
-                                        "there is no action \"%s\"; there are list, watch, evidence, check, %s"
+                                        "there is no action \"%s\"; choose from list, watch, evidence, check, %s"
                                                 .formatted(action, ServerAction.texts("rollout"))));
         Value before = RolloutWatch.toSteer(server, needed());
         consent.ask(surroundings, "%s %s".formatted(action, RolloutWatch.line(before)));
@@ -173,8 +175,7 @@ final class RolloutCommand implements Callable<Integer> {
     private String needed() {
         if (name == null) {
             throw CommandException.trouble(
-                    "rollout %s needs the id of a rollout, or the name of a fleet"
-                            .formatted(action));
+                    "rollout %s needs a rollout ID or a fleet name".formatted(action));
         }
         return name;
     }
@@ -185,6 +186,6 @@ final class RolloutCommand implements Callable<Integer> {
                 .filter(Duration::isPositive)
                 .orElseThrow(() ->
                         CommandException.trouble(
-                                "\"%s\" is no duration; it looks like 30m".formatted(text)));
+                                "\"%s\" is not a duration such as 30m".formatted(text)));
     }
 }

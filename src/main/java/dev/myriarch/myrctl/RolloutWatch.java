@@ -42,7 +42,7 @@ final class RolloutWatch {
                 : newest(server, name)
                         .orElseThrow(() ->
                                 CommandException.negative(
-                                        "there is no rollout of a fleet \"%s\"; \"myrctl get fleets\" lists the fleets"
+                                        "there is no rollout for fleet \"%s\"; \"myrctl get fleets\" lists the fleets"
                                                 .formatted(name)));
     }
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "schema",
         description = {
             "Prints the JSON Schema (draft-07) of the objects, or writes it for editors.",
-            "Exit codes: 0 done, 1 a file could not be annotated, 2 wrong usage or trouble."
+            "Exit codes: 0 done, 1 a file could not be annotated, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -40,7 +40,7 @@ final class SchemaCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Folder with the objects that are edited; for settings and --annotate.")
+            description = "Folder with the GitOps objects; for editor settings and --annotate.")
     private @Nullable Path repository;
 
     @Option(
@@ -53,8 +53,8 @@ final class SchemaCommand implements Callable<Integer> {
             names = "--write",
             paramLabel = "DIR",
             description =
-                    "Writes a schema for each kind, one for all, and with DIR the settings of"
-                            + " Visual Studio Code, instead of printing.")
+                    "Writes files instead of printing: one schema per kind, a combined one"
+                            + " and, with DIR, Visual Studio Code settings.")
     private @Nullable Path folder;
 
     @Option(
@@ -63,8 +63,8 @@ final class SchemaCommand implements Callable<Integer> {
             fallbackValue = "vscode",
             paramLabel = "vscode|jetbrains",
             description =
-                    "Puts the comment that names the schema written by --write at the beginning of"
-                            + " every file of DIR (default: vscode, for all editors with"
+                    "Adds a comment to the top of every file in DIR, pointing to the"
+                            + " schema from --write (default: vscode, for any editor with"
                             + " yaml-language-server).")
     private @Nullable Editor annotate;
 
@@ -91,8 +91,8 @@ final class SchemaCommand implements Callable<Integer> {
         if (folder == null) {
             if (annotate != null || repository != null) {
                 throw CommandException.trouble(
-                        "--write DIR is missing: editors read the schemas from files, so they must"
-                                + " be written somewhere, such as --write schemas");
+                        "--write DIR is missing: editors read schemas from files; try"
+                                + " --write schemas");
             }
             surroundings
                     .out()
@@ -122,7 +122,7 @@ final class SchemaCommand implements Callable<Integer> {
                                                 Nearest.to(text, names)
                                                         .map(near -> "did you mean " + near + "?")
                                                         .orElse(
-                                                                "there are "
+                                                                "choose from "
                                                                         + String.join(
                                                                                 ", ", names)))));
     }
@@ -162,7 +162,7 @@ final class SchemaCommand implements Callable<Integer> {
             surroundings
                     .err()
                     .println(
-                            "put what is in %s into .vscode/settings.json"
+                            "copy the contents of %s into .vscode/settings.json"
                                     .formatted(surroundings.shown(schemas.resolve(SETTINGS))));
         }
         return annotate == null ? 0 : annotate(annotate.modeline, objects, schemas, files);

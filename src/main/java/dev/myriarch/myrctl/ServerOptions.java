@@ -26,9 +26,9 @@ final class ServerOptions {
             names = "--context",
             paramLabel = "NAME",
             description =
-                    "The server to ask, as myrctl login named it; the current one when missing."
-                            + " MYRCTL_SERVER with MYRCTL_TOKEN or MYRCTL_TOKEN_FILE, and"
-                            + " MYRCTL_CA_FILE, do without a login.")
+                    "The server to use, as named by myrctl login (default: the current"
+                            + " context). To skip the login, set MYRCTL_SERVER, MYRCTL_TOKEN or"
+                            + " MYRCTL_TOKEN_FILE, and optionally MYRCTL_CA_FILE.")
     private @Nullable String context;
 
     Server connect(Surroundings surroundings) {
@@ -40,7 +40,7 @@ final class ServerOptions {
             surroundings
                     .err()
                     .println(
-                            "myrctl: the token travels to %s without encryption"
+                            "myrctl: sending the token to %s without encryption"
                                     .formatted(access.server()));
         }
         return new Server(access);
@@ -79,7 +79,7 @@ final class ServerOptions {
             return URI.create(text);
         } catch (IllegalArgumentException e) {
             throw CommandException.trouble(
-                    "\"%s\" is no address of a server; it begins with https:// or http://"
+                    "\"%s\" is not a server URL; it must start with https:// or http://"
                             .formatted(text));
         }
     }

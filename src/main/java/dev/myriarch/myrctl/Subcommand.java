@@ -70,35 +70,33 @@ enum Subcommand {
                     ActionCommand.create(
                             surroundings, text(), "Restarts an agent, or asks it for its state.");
             case FLEET ->
-                    ActionCommand.create(
-                            surroundings, text(), "Chooses the collector version of a fleet.");
+                    ActionCommand.create(surroundings, text(), "Sets a fleet's collector version.");
             case GITOPS ->
                     ActionCommand.create(
                             surroundings,
                             text(),
-                            "Lets the server read the repository now, or apply a revision that"
-                                    + " waits for a person.");
+                            "Syncs the repository now, or confirms a revision that was"
+                                    + " held back.");
             case RELEASE ->
                     ActionCommand.create(
                             surroundings,
                             text(),
-                            "Lets the server look for new releases, or says that somebody has read"
-                                    + " what one changes.");
+                            "Checks for new releases, or acknowledges a release's changes.");
             case ARTIFACT ->
                     ActionCommand.create(
                             surroundings,
                             text(),
-                            "Lets the server fetch a version before hosts need it.");
+                            "Downloads a version to the server before hosts need it.");
             case NOTIFICATION ->
                     ActionCommand.create(
                             surroundings,
                             text(),
-                            "Sends a message to a channel, and says what the receiver answers.");
+                            "Sends a test message to a channel and shows the response.");
             case SYSTEM ->
                     ActionCommand.create(
                             surroundings,
                             text(),
-                            "Stops every change of agents, or allows changes again.");
+                            "Stops all changes to agents, or allows them again.");
             case TOKEN -> new TokenCommand(surroundings);
             case AUDIT -> new AuditCommand(surroundings);
             case VERIFY -> new VerifyCommand(surroundings);

@@ -20,9 +20,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "test",
         description = {
-            "Compares the renderings of the sample agents with samples/golden/<sample>.yaml, so"
-                    + " that a review shows what a change means for agents.",
-            "Exit codes: 0 all equal, 1 differs, 2 wrong usage or trouble."
+            "Compares each sample agent's configuration with samples/golden/<sample>.yaml,"
+                    + " so reviewers can see how a change affects agents.",
+            "Exit codes: 0 all equal, 1 differs, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -34,7 +34,7 @@ final class TestCommand implements Callable<Integer> {
 
     @Option(
             names = "--update",
-            description = "Writes the files anew and deletes those without a sample.")
+            description = "Rewrites the golden files and deletes those without a sample.")
     private boolean update;
 
     TestCommand(Surroundings surroundings) {
@@ -102,7 +102,7 @@ final class TestCommand implements Callable<Integer> {
         }
         String hunks = LineDiff.hunks(expected, rendered);
         return new Report.Outcome.Failed(
-                "differs from its golden file", hunks.isEmpty() ? "only in line ends\n" : hunks);
+                "differs from its golden file", hunks.isEmpty() ? "only in line endings\n" : hunks);
     }
 
     private Report.Outcome updated(

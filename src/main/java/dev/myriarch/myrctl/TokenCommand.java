@@ -20,11 +20,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "token",
         description = {
-            "Lists, makes and revokes the tokens of programs, or those with which agents connect.",
-            "Actions: list, create, revoke. A new token is printed once and is nowhere else: (umask"
-                    + " 077; myrctl token create ci --role viewer >ci.token)",
-            "Exit codes: 0 done, 1 the server refuses, 2 wrong usage or trouble, 4 not signed in or"
-                    + " not permitted, 5 no answer."
+            "Lists, creates and revokes API tokens and enrollment tokens.",
+            "Actions: list, create, revoke. A new token is shown only once, so save it:"
+                    + " (umask 077; myrctl token create ci --role viewer >ci.token)",
+            "Exit codes: 0 done, 1 refused by the server, 2 usage or other error, 4 not"
+                    + " signed in or not permitted, 5 no answer."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -38,46 +38,48 @@ final class TokenCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "Of the new token; to revoke one, its name or id.")
+            description = "Token name; revoke also takes an ID.")
     private @Nullable String name;
 
-    @Option(names = "--enrollment", description = "Tokens of agents instead of programs.")
+    @Option(
+            names = "--enrollment",
+            description = "Enrollment tokens (for agents) instead of API tokens.")
     private boolean enrollment;
 
     @Option(
             names = "--role",
             paramLabel = "ROLE",
-            description = "What a program may do: viewer, operator or admin.")
+            description = "API token role: viewer, operator or admin.")
     private @Nullable String role;
 
     @Option(
             names = "--fleet",
             paramLabel = "FLEET",
             description =
-                    "Limits a viewer or an operator to a fleet; may repeat. Others are not there for"
-                            + " it.")
+                    "Limits a viewer or operator to this fleet and hides the others;"
+                            + " repeatable.")
     private List<String> fleets = List.of();
 
     @Option(
             names = "--read-all",
-            description = "With --fleet: it sees the other fleets, too, and changes nothing there.")
+            description = "With --fleet: adds read-only access to the other fleets.")
     private boolean readAll;
 
     @Option(
             names = "--ttl",
             paramLabel = "DURATION",
-            description = "When it ends, such as 720h; as late as the server allows when missing.")
+            description = "Token lifetime, such as 720h (default: the longest the server allows).")
     private @Nullable String ttl;
 
     @Option(
             names = "--label",
             paramLabel = "KEY=VALUE",
-            description = "What agents get that enroll with it; may repeat.")
+            description = "Label for agents that enroll with the token; repeatable.")
     private Map<String, String> labels = new LinkedHashMap<>();
 
     @Option(
             names = "--multiplex",
-            description = "One connection with it may speak for several agents, as a gateway does.")
+            description = "For gateways: lets one connection carry many agents.")
     private boolean multiplex;
 
     @Mixin private final ServerOptions options = new ServerOptions();
@@ -101,7 +103,7 @@ final class TokenCommand implements Callable<Integer> {
                 case "revoke" -> revoke(server);
                 default ->
                         throw CommandException.trouble(
-                                "there is no action \"%s\"; there are list, create, revoke"
+                                "there is no action \"%s\"; choose from list, create, revoke"
                                         .formatted(action));
             }
             return 0;
@@ -134,8 +136,8 @@ final class TokenCommand implements Callable<Integer> {
         surroundings
                 .err()
                 .println(
-                        "this is the only time that it is shown; it %s"
-                                .formatted(end.isEmpty() ? "does not end" : "ends at " + end));
+                        "the token won't be shown again; it %s"
+                                .formatted(end.isEmpty() ? "never expires" : "expires at " + end));
     }
 
     private Map<String, Value> wish() {
@@ -146,17 +148,15 @@ final class TokenCommand implements Callable<Integer> {
             wish.put("expiresAt", Value.of(end.toString()));
         }
         if (enrollment) {
-            refuse(
-                    role != null || !fleets.isEmpty(),
-                    "--role and --fleet are for tokens of programs");
+            refuse(role != null || !fleets.isEmpty(), "--role and --fleet are for API tokens");
             wish.put("labels", Value.ofTexts(labels));
             wish.put("multiplex", Value.of(multiplex));
             return wish;
         }
-        refuse(!labels.isEmpty() || multiplex, "--label and --multiplex go with --enrollment");
-        refuse(role == null, "say with --role what the program may do: viewer, operator or admin");
+        refuse(!labels.isEmpty() || multiplex, "--label and --multiplex need --enrollment");
+        refuse(role == null, "--role is required: viewer, operator or admin");
         wish.put("role", Value.of(String.valueOf(role)));
-        refuse(readAll && fleets.isEmpty(), "--read-all goes with --fleet");
+        refuse(readAll && fleets.isEmpty(), "--read-all needs --fleet");
         if (!fleets.isEmpty()) {
             wish.put(
                     "fleets",
@@ -186,7 +186,7 @@ final class TokenCommand implements Callable<Integer> {
                     found.isEmpty()
                             ? "there is no valid token \"%s\"; see myrctl token list"
                                     .formatted(wanted)
-                            : "there are %d tokens of this name; give the id of one"
+                            : "%d tokens have this name; use an ID instead"
                                     .formatted(found.size()));
         }
         Value token = found.getFirst();
@@ -197,18 +197,18 @@ final class TokenCommand implements Callable<Integer> {
         surroundings
                 .out()
                 .println(
-                        "revoked %s: %s that used it%s"
+                        "revoked %s: %s%s"
                                 .formatted(
                                         Answers.plain(Fields.text(token, "name")),
                                         enrollment
-                                                ? "agents cannot connect any more"
-                                                : "programs are refused from now on",
-                                        used.isEmpty() ? "" : " (last at " + used + ")"));
+                                                ? "agents can no longer connect with it"
+                                                : "programs can no longer use it",
+                                        used.isEmpty() ? "" : " (last used " + used + ")"));
     }
 
     private String needed() {
         if (name == null) {
-            throw CommandException.trouble("token %s needs the name of a token".formatted(action));
+            throw CommandException.trouble("token %s needs a token name".formatted(action));
         }
         return name;
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
         description = {
             "Checks a repository: files, objects, references, and what the fleets render for the"
                     + " sample agents.",
-            "Exit codes: 0 valid, 1 not valid, 2 wrong usage or trouble."
+            "Exit codes: 0 valid, 1 not valid, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)

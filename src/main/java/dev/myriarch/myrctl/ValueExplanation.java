@@ -99,7 +99,7 @@ final class ValueExplanation {
 
     private String parameter(Provenance.@Nullable ParameterUse use, String name) {
         if (use == null || use.source().isEmpty()) {
-            return "parameter %s, which nobody gives a value".formatted(name);
+            return "parameter %s, which is not set".formatted(name);
         }
         ParameterValue.Source source = use.source().get();
         return "parameter %s = %s, from %s"

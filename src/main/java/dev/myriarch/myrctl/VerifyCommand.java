@@ -23,10 +23,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Says whether the evidence of a rollout is as a server signed it, and what it says.",
-            "myrctl verify evidence FILE --key PEM. No server is asked.",
-            "Exit codes: 0 it is, 1 it was changed, or another server signed it, 2 wrong usage or"
-                    + " trouble."
+            "Verifies the signature on rollout evidence and prints a summary.",
+            "myrctl verify evidence FILE --key PEM. Works offline.",
+            "Exit codes: 0 verified, 1 changed or signed by another server, 2 usage or"
+                    + " other error."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -39,7 +39,7 @@ final class VerifyCommand implements Callable<Integer> {
     @Parameters(
             index = "1",
             paramLabel = "FILE",
-            description = "What myrctl rollout evidence or the page of the rollout gave.")
+            description = "The file from myrctl rollout evidence or the rollout page.")
     private Path file = Path.of("");
 
     @Option(
@@ -47,11 +47,11 @@ final class VerifyCommand implements Callable<Integer> {
             paramLabel = "PEM",
             required = true,
             description =
-                    "File with the public keys of the server, which are at"
-                            + " /.well-known/myriarch-signing-key.pem; keep them from before.")
+                    "File with the server's public keys, saved beforehand from"
+                            + " /.well-known/myriarch-signing-key.pem.")
     private Path keys = Path.of("");
 
-    @Option(names = "--print", description = "Prints all that the evidence says, as JSON.")
+    @Option(names = "--print", description = "Prints the full evidence as JSON.")
     private boolean print;
 
     VerifyCommand(Surroundings surroundings) {
@@ -62,7 +62,7 @@ final class VerifyCommand implements Callable<Integer> {
     public Integer call() {
         if (!what.equals("evidence")) {
             throw CommandException.trouble(
-                    "\"%s\" cannot be verified; evidence can".formatted(what));
+                    "\"%s\" cannot be verified; only evidence can".formatted(what));
         }
         List<CheckingKey> trusted = trusted();
         byte[] signed = read(file);

@@ -18,11 +18,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "wait",
         description = {
-            "Waits until a revision is applied, or until a rollout has a status.",
+            "Waits until a revision is applied or a rollout reaches a status.",
             "myrctl wait gitops --for=REVISION, then myrctl wait rollout FLEET --revision=REVISION"
                     + " --for=completed,waiting_approval",
-            "Exit codes: 0 it is so, 1 it will not be so, 2 wrong usage or trouble, 3 timed out,"
-                    + " 4 not signed in or not permitted, 5 no answer."
+            "Exit codes: 0 condition met, 1 it can no longer be met, 2 usage or other"
+                    + " error, 3 timed out, 4 not signed in or not permitted, 5 no answer."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
@@ -36,7 +36,7 @@ final class WaitCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "ROLLOUT",
-            description = "Its id, or the name of a fleet for its newest rollout.")
+            description = "Rollout ID, or a fleet name for its latest rollout.")
     private @Nullable String name;
 
     @Option(
@@ -44,20 +44,20 @@ final class WaitCommand implements Callable<Integer> {
             required = true,
             paramLabel = "STATE",
             description =
-                    "Of gitops the revision to be applied; of a rollout one or more statuses with"
-                            + " commas between them.")
+                    "For gitops: the revision. For a rollout: one or more statuses,"
+                            + " separated by commas.")
     private String wanted = "";
 
     @Option(
             names = "--revision",
             paramLabel = "REVISION",
-            description = "Wait for the rollout of this revision, also while there is none yet.")
+            description = "Waits for this revision's rollout, even if it doesn't exist yet.")
     private @Nullable String revision;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long at most; 10m when missing.")
+            description = "How long to wait (default: 10m).")
     private String timeout = "10m";
 
     @Mixin private final ServerOptions options = new ServerOptions();
@@ -110,7 +110,8 @@ final class WaitCommand implements Callable<Integer> {
 
     private Optional<End> rollout(Server server) {
         if (name == null) {
-            throw CommandException.trouble("name a rollout, or a fleet for its newest one");
+            throw CommandException.trouble(
+                    "give a rollout ID, or a fleet name for its latest rollout");
         }
         Optional<Value> found =
                 revision == null

@@ -14,8 +14,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "whoami",
         description = {
-            "Says as whom you are signed in, and what you may do.",
-            "Exit codes: 0 signed in, 2 wrong usage or trouble, 4 not signed in, 5 no answer."
+            "Shows who you are signed in as, and your permissions.",
+            "Exit codes: 0 signed in, 2 usage or other error, 4 not signed in, 5 no answer."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)

@@ -37,10 +37,10 @@ final class ShortCauseTest {
                         + "|Agent process exited unexpectedly, exit code=1",
                 "rpc error: code = Unavailable desc = connection refused|connection refused",
                 "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error"
-                + " while dialing: dial tcp 10.0.0.7:4317: connect: connection refused\""
-                + "|dial tcp 10.0.0.7:4317: connect: connection refused",
+                        + " while dialing: dial tcp 10.0.0.7:4317: connect: connection refused\""
+                        + "|dial tcp 10.0.0.7:4317: connect: connection refused",
                 "not retryable error: Permanent error: rpc error: code = Unauthenticated desc ="
-                + " bad key $1|bad key $1",
+                        + " bad key $1|bad key $1",
                 "export: rpc error: code = PermissionDenied desc = |export: PermissionDenied",
                 "error: |error:",
                 "no space left|no space left",

@@ -33,8 +33,7 @@ final class AuditCommandPgTest {
 
             CommandRun whole = CommandRun.of("audit", "verify", "--config", config);
             assertThat(whole.code()).as(whole.err()).isZero();
-            assertThat(whole.out().getFirst())
-                    .isEqualTo("OK: entries that are as they were written: 1");
+            assertThat(whole.out().getFirst()).isEqualTo("OK: intact entries: 1");
             assertThat(whole.out().getLast()).matches("end: 1:[0-9a-f]{64}");
             String end = whole.out().getLast().substring("end: ".length());
             assertThat(CommandRun.of("audit", "verify", "--config", config, "--end", end).code())

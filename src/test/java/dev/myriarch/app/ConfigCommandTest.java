@@ -88,7 +88,7 @@ class ConfigCommandTest {
         Files.writeString(folder.resolve("token"), "myre_" + "a".repeat(32));
         assertThat(validate().err())
                 .contains("hash-password")
-                .contains("no API token")
+                .contains("not an API token")
                 .doesNotContain("a plain password");
 
         Files.writeString(

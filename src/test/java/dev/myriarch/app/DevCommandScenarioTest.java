@@ -190,7 +190,7 @@ class DevCommandScenarioTest {
 
         assertThat(server.process().awaitExit(SOON)).isEqualTo(1);
         assertThat(server.process().errors())
-                .anyMatch(line -> line.startsWith("myriarchd: the database ended by itself"));
+                .anyMatch(line -> line.startsWith("myriarchd: the database exited unexpectedly"));
     }
 
     @Test
@@ -281,9 +281,7 @@ class DevCommandScenarioTest {
         builder.environment().put("JAVA_HOME", folder.resolve("no-jdk").toString());
         Process script = builder.start();
         assertThat(new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEqualTo(
-                        "myriarchd: --ephemeral and --state exclude each other: give one of"
-                                + " them\n");
+                .isEqualTo("myriarchd: use either --ephemeral or --state, not both\n");
         assertThat(script.waitFor()).isEqualTo(1);
         assertThat(state).doesNotExist();
     }

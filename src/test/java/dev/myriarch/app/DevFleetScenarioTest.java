@@ -34,7 +34,7 @@ class DevFleetScenarioTest {
                 assertThat(ApiClient.text(api.get("/agents?configSync=failed"), "items.0.cause"))
                         .contains("port 4317 is already in use");
                 assertThat(server.process().output())
-                        .contains("agents: 24 simulated ones; --agents 0 turns them off");
+                        .contains("agents: 24 simulated; --agents 0 turns them off");
             }
         }
     }

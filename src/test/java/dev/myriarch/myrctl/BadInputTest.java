@@ -29,7 +29,7 @@ final class BadInputTest {
 
             assertThat(run.exitCode()).isEqualTo(5);
             assertThat(run.err())
-                    .contains("from an authority that is not known here", "--ca-file")
+                    .contains("from an unknown CA", "--ca-file")
                     .doesNotContain("browser on this machine", "PKIX");
         }
     }
@@ -50,7 +50,7 @@ final class BadInputTest {
 
     /** A proxy in front of the server, or somebody else in its place. */
     @ParameterizedTest
-    @CsvSource({"200 OK, 2, is this the address", "502 Bad Gateway, 5, the answer is 502"})
+    @CsvSource({"200 OK, 2, is it a myriarch server", "502 Bad Gateway, 5, the answer is 502"})
     void aPageInPlaceOfAnAnswerIsToldAsSuch(String status, int exitCode, String said)
             throws IOException {
         String page = "<html>welcome</html>";
@@ -164,20 +164,20 @@ final class BadInputTest {
                     validate --components missing.yaml   | missing.yaml cannot be read: it does not exist
                     validate --components .              | . cannot be read
                     validate --components bad.txt        | bad.txt:2:1: yaml_syntax:
-                    validate --components other.txt      | names no component
+                    validate --components other.txt      | lists no components
                     validate . more                      | Unmatched argument at index 2: 'more'
                     validat                              | Did you mean: myrctl validate
                     render . --attr os.type              | should be in KEY=VALUE format
                     render .                             | which agent? Give --attr KEY=VALUE
-                    render . --sample agent-c            | there is no sample agent "agent-c"; there are agent-a, agent-b
+                    render . --sample agent-c            | there is no sample agent "agent-c"; choose from agent-a, agent-b
                     render . --sample agent-a --fleet linx  | did you mean linux?
-                    match . --sample agent-a -o xml      | there are text, json
-                    test . -o json                       | there are text, junit
+                    match . --sample agent-a -o xml      | choose from text, json
+                    test . -o json                       | choose from text, junit
                     diff                                 | compare with what?
                     diff missing .                       | does not exist
                     explain unknown_feld                 | did you mean unknown_field?
                     fmt missing                          | cannot be read: it does not exist
-                    fmt . -o xml                         | there are text, json
+                    fmt . -o xml                         | choose from text, json
                     explain Fleet.spec.blueprnt          | did you mean Fleet.spec.blueprint?
                     explain Fleet.nothing.like.this      | "myrctl explain Fleet" lists them
                     schema --kind Flet                   | did you mean Fleet?

@@ -224,7 +224,7 @@ final class CommandsTest {
                         """
                         exit code 0
                         -- out
-                        no sample agent gets another configuration
+                        no sample agent's configuration changes
                         -- err
                         """);
     }

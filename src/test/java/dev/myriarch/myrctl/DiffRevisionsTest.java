@@ -46,7 +46,7 @@ final class DiffRevisionsTest {
                     main..before  | 1 | linux-edge (linux-hosts) +
                     before..      | 1 | linux-edge (linux-hosts) +
                     ..before      | 1 | linux-edge (linux-hosts) +
-                    main...before | 0 | no sample agent gets another configuration
+                    main...before | 0 | no sample agent's configuration changes
                     before...main | 1 | linux-edge (linux-hosts) +
                     """)
     void rangesMeanWhatTheyMeanInGit(String range, int exitCode, String out) {
@@ -83,7 +83,7 @@ final class DiffRevisionsTest {
                     diff main gitops                | for a Git revision write --base main
                     diff                            | compare with what?
                     diff --head main                | --head needs --base
-                    diff --base main gitops gitops  | --base compares one folder; two are named
+                    diff --base main gitops gitops  | --base takes one folder, not two
                     diff --base main nosuch         | git cannot be started
                     """)
     void whatCannotBeComparedIsTrouble(String call, String message) {

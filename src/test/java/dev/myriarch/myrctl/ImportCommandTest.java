@@ -133,7 +133,7 @@ final class ImportCommandTest {
                         "myrctl: gitops/blueprints/web.yaml already exists; nothing was written\n");
         assertThat(CommandRun.in(folder, "import", "list.yaml").err())
                 .isEqualTo(
-                        "myrctl: list.yaml:1:1: a collector configuration is one map of sections\n");
+                        "myrctl: list.yaml:1:1: a collector configuration must be a single map of sections\n");
         assertThat(CommandRun.in(folder, "import", "broken.yaml").exitCode()).isEqualTo(2);
     }
 

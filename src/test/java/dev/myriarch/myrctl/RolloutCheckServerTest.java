@@ -70,7 +70,8 @@ final class RolloutCheckServerTest {
                         careful, wave canary, refused: passes: value 0.05 is <= 0.1
                         careful, wave all, volume: passes: ratio 1 is >= 0.8 (7, before 7)
                         """);
-        assertThat(run.err()).contains("careful, wave canary, errors: asks the agents");
+        assertThat(run.err())
+                .contains("careful, wave canary, errors: skipped; it needs the agents");
         assertThat(run.exitCode()).isZero();
         FakePrometheus.Question first = prometheus.questions().getFirst();
         assertThat(first.form()).containsEntry("query", "r{host=~\"(?:web-1|web\\\\.2)\"}");

@@ -93,18 +93,17 @@ class ServerCommandsScenarioTest {
     void aTokenLetsAProgramInUntilItIsRevoked() {
         CommandRun created = done("token", "create", "ci", "--role=viewer", "--ttl=1h");
         assertThat(created.out()).matches("myra_[A-Za-z0-9]{32}\\R");
-        assertThat(created.err()).contains("the only time that it is shown; it ends at 2");
+        assertThat(created.err()).contains("won't be shown again; it expires at 2");
         String token = created.out().strip();
         assertThat(done("token", "list").out())
                 .containsPattern("(?m)^ci +myra_\\S+ +viewer")
                 .doesNotContain(token);
         assertThat(with(token, "whoami").out()).contains("viewer");
 
-        assertThat(done("token", "revoke", "ci").out())
-                .contains("programs are refused from now on");
-        refused(4, with(token, "whoami"), "not valid any more");
+        assertThat(done("token", "revoke", "ci").out()).contains("programs can no longer use it");
+        refused(4, with(token, "whoami"), "no longer valid");
         refused(2, run("token", "revoke", "ci"), "there is no valid token \"ci\"");
-        refused(2, run("token", "create", "ci"), "say with --role");
+        refused(2, run("token", "create", "ci"), "--role is required");
 
         String enrollment =
                 done("token", "create", "edge", "--enrollment", "--label=site=berlin").out();
@@ -112,7 +111,7 @@ class ServerCommandsScenarioTest {
         assertThat(done("token", "list", "--enrollment", "-o", "json").out())
                 .contains("\"labels\":{\"site\":\"berlin\"}");
         assertThat(done("token", "revoke", "edge", "--enrollment").out())
-                .contains("agents cannot connect any more");
+                .contains("agents can no longer connect");
     }
 
     private static CommandRun with(String token, String command) {
@@ -254,7 +253,7 @@ class ServerCommandsScenarioTest {
         String json = done("get", "fleets", "-o", "json").out();
         assertThat(Fields.text(Json.read(json), "formatVersion")).isEqualTo("1.0");
         refused(2, run("get", "agents", "--filter=nosuch=1"), "nosuch");
-        refused(2, run("get", "flowers"), "there are agents, fleets, ");
+        refused(2, run("get", "flowers"), "choose from agents, fleets, ");
         CommandRun watched = run("get", "fleets", "--watch", "--timeout=3s", "-o=name");
         refused(3, watched, "timed out");
         assertThat(watched.out().lines()).contains(FLEET).doesNotHaveDuplicates();
@@ -282,7 +281,7 @@ class ServerCommandsScenarioTest {
                 "only a paused rollout can be resumed");
         refused(3, run("wait", "rollout", FLEET, "--for=completed", "--timeout=1s"), "timed out");
 
-        refused(2, run("rollout", "approve", FLEET), "nobody can be asked");
+        refused(2, run("rollout", "approve", FLEET), "can't ask for confirmation");
         assertThat(done("rollout", "approve", FLEET, "--reason=looks good", "--yes").out())
                 .contains(FLEET + ": running");
         refused(1, run("rollout", "approve", FLEET, "--yes"), "approved already");
@@ -329,7 +328,7 @@ class ServerCommandsScenarioTest {
             assertThat(process.waitFor()).as(said).isZero();
             assertThat(said)
                     .contains("OK: signed, and not changed since", "looks good")
-                    .contains("OK: entries that are as they were written: ");
+                    .contains("OK: intact entries: ");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -372,8 +371,8 @@ class ServerCommandsScenarioTest {
     void theOtherActionsReachTheServerToo() {
         assertThat(done("gitops", "sync").out()).isNotBlank();
         refused(1, run("agent", "restart", "01a22a62-1ef2-7cec-afb3-7e86113adda6"), "no agent");
-        refused(2, run("agent", "restart"), "needs the host name or the id of an agent");
-        refused(1, run("agent", "restart", "nowhere"), "no agent on a host \"nowhere\"");
+        refused(2, run("agent", "restart"), "needs an agent's host name or ID");
+        refused(1, run("agent", "restart", "nowhere"), "no agent on host \"nowhere\"");
         refused(2, run("agent", "list"), "\"myrctl get agents\" lists them");
         refused(2, run("gitops", "sync", "--reason=a test"), "gitops sync takes no reason");
         refused(2, run("system", "stop-changes"), "give a reason");

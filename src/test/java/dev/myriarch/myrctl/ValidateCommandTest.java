@@ -89,7 +89,7 @@ final class ValidateCommandTest {
         assertThat(Files.readString(folder.resolve("report.sarif"))).contains("\"2.1.0\"");
         CommandRun two = CommandRun.in(folder, "validate", "-o", "text", "-o", "json");
         assertThat(two.exitCode()).isEqualTo(2);
-        assertThat(two.err()).contains("only one --output goes to the standard output");
+        assertThat(two.err()).contains("only one --output goes to standard output");
     }
 
     @Test

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Test;
 class OnePlanPgTest {
     private Optional<ApiHandler> plan = Optional.empty();
 
-    /**
-     * While it is asked for the branch, a plan is being made: then somebody else wants one, too.
-     */
+    /** While it is asked for the branch, a plan is running: then somebody else wants one, too. */
     private final class Asking implements RepositorySource {
         @Override
         public String description() {
@@ -42,7 +40,7 @@ class OnePlanPgTest {
         public Fetch fetchBranch(String branch) {
             assertThatThrownBy(OnePlanPgTest.this::plan)
                     .isInstanceOf(MyriarchException.class)
-                    .hasMessageContaining("another plan is being made");
+                    .hasMessageContaining("another plan is running");
             return new Fetch.Failed("there is no branch " + branch);
         }
     }

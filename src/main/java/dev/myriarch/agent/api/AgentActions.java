@@ -121,8 +121,7 @@ final class AgentActions {
         if (!gone) {
             throw new MyriarchException(
                     ErrorCode.PRECONDITION_FAILED,
-                    "agent %s: it just came back, or somebody else deleted it"
-                            .formatted(agent.id()));
+                    "agent %s just reconnected, or someone else deleted it".formatted(agent.id()));
         }
         bus.publish(new BusEvent.AgentRemoved(agent.id()));
         return ApiResponse.noContent();
@@ -201,10 +200,9 @@ final class AgentActions {
         }
         return switch (action) {
             case RESTART ->
-                    AgentEventType.RESTART_REQUESTED.event(id, now, "a restart was asked for", by);
+                    AgentEventType.RESTART_REQUESTED.event(id, now, "restart requested", by);
             case RESYNC ->
-                    AgentEventType.RESYNC_REQUESTED.event(
-                            id, now, "the full state was asked for", by);
+                    AgentEventType.RESYNC_REQUESTED.event(id, now, "full state requested", by);
             case REENROLL ->
                     AgentEventType.CREDENTIAL_RELEASED.event(
                             id, now, "another credential may enroll as this agent", by);

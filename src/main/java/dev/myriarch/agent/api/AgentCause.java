@@ -149,7 +149,7 @@ final class AgentCause {
         return Optional.of(
                 assignment
                         .assigned()
-                        .map(hash -> "configuration " + shorten(hash) + " waits for its rollout")
+                        .map(hash -> "configuration " + shorten(hash) + " is waiting for rollout")
                         .orElse("no longer configured by Git; keeps its last configuration"));
     }
 

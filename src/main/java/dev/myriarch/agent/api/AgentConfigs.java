@@ -184,7 +184,7 @@ final class AgentConfigs {
     }
 
     private static MyriarchException notStored(ConfigHash hash) {
-        return notFound("the text of configuration " + hash + " is not stored any more");
+        return notFound("configuration " + hash + " is no longer stored");
     }
 
     private static MyriarchException notFound(String message) {

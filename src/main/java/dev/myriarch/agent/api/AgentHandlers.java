@@ -265,7 +265,7 @@ public final class AgentHandlers {
                         .orElseThrow(() ->
                                 new MyriarchException(
                                         ErrorCode.NOT_FOUND,
-                                        "the agent has not reported what is built into" + " it"));
+                                        "the agent has not reported its components"));
         return request.unlessKnown(
                 List.of(set),
                 () ->
@@ -319,8 +319,7 @@ public final class AgentHandlers {
                         .explain(agent, request.required(Query.class).text("path").orElse(""))
                         .orElseThrow(() ->
                                 new MyriarchException(
-                                        ErrorCode.NOT_FOUND,
-                                        "no revision of the repository was applied yet"));
+                                        ErrorCode.NOT_FOUND, "no revision has been applied yet"));
         return ApiResponse.json(
                 ExplanationBodies.explanation(
                                 explanation.within(VisibleAgents.fleets(request)),

@@ -64,7 +64,7 @@ record VisibleAgents(AgentStore agents) {
                 AgentId.parse(request.path("id"))
                         .orElseThrow(() ->
                                 new MyriarchException(
-                                        ErrorCode.BAD_REQUEST, "the id of an agent is a UUID"));
+                                        ErrorCode.BAD_REQUEST, "the agent ID must be a UUID"));
         return agents.find(id);
     }
 

@@ -133,7 +133,8 @@ public final class ArtifactHandlers {
         if (!removed) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "an updater is offered this artifact; it can be deleted when the rollout is over");
+                    "this artifact is being offered to an updater; delete it after the rollout"
+                            + " finishes");
         }
         return ApiResponse.noContent();
     }
@@ -142,7 +143,7 @@ public final class ArtifactHandlers {
         PrefetchRequestDto wanted = PrefetchRequestDto.read(request.json());
         SemanticVersion version =
                 SemanticVersion.parseStrict(plain(wanted.version()))
-                        .orElseThrow(() -> invalid("version must be one such as 0.162.0"));
+                        .orElseThrow(() -> invalid("version must look like 0.162.0"));
         List<Artifact.Key> keys = new ArrayList<>();
         for (String platform : platforms(wanted)) {
             String[] parts = platform.split("/", 2);

@@ -116,7 +116,8 @@ public final class DownloadHandler {
                                     : "application/octet-stream",
                             '"' + sha256(artifact) + '"',
                             Map.of());
-            case ArtifactCache.Copy.Coming _ -> throw later("this replica fetches the file first");
+            case ArtifactCache.Copy.Coming _ ->
+                    throw later("this replica is still fetching the file");
             case ArtifactCache.Copy.Lost(String reason) -> throw later(reason);
         };
     }
@@ -143,7 +144,7 @@ public final class DownloadHandler {
         if (!isOffered && !isHost) {
             throw new MyriarchException(
                     ErrorCode.UNAUTHORIZED,
-                    "this needs the download token of an offer that still stands; ask for the offer again");
+                    "this needs the download token of a current offer; request the offer again");
         }
         return isHost;
     }
@@ -157,7 +158,7 @@ public final class DownloadHandler {
             return cache.open(artifact, PATIENCE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw later("the server stops");
+            throw later("the server is stopping");
         }
     }
 

@@ -77,7 +77,7 @@ public final class AuthFilter implements ApiFilter {
                             "sign in, or send an API token as Authorization: Bearer");
             case Authentication.Invalid _ ->
                     throw Refusals.unauthorized(
-                            "the session or the API token is not valid any more; sign in again");
+                            "the session or API token is no longer valid; sign in again");
             case Authentication.TooMany(Duration retryAfter) -> throw Refusals.tooMany(retryAfter);
             case Authentication.Unavailable(RuntimeException cause) ->
                     throw new MyriarchException(
@@ -128,7 +128,7 @@ public final class AuthFilter implements ApiFilter {
         if (!isOpen) {
             throw new MyriarchException(
                     ErrorCode.FORBIDDEN,
-                    "this is about all fleets, and you are limited to some: " + fleets.words());
+                    "this needs access to all fleets, and you are limited to: " + fleets.words());
         }
     }
 

@@ -102,7 +102,7 @@ public final class AuthHandlers {
                         .orElseThrow(() ->
                                 new MyriarchException(
                                         ErrorCode.BAD_REQUEST,
-                                        "an API token has no session that could end"));
+                                        "an API token has no session to sign out of"));
         Optional<URI> elsewhere = providerLogout(request, session);
         auth.sessions().end(session);
         bus.publish(new BusEvent.CredentialsChanged());

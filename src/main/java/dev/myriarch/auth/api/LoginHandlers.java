@@ -52,7 +52,7 @@ public final class LoginHandlers {
     }
 
     private ApiResponse devLogin(ApiRequest request) throws IOException {
-        requireOffer(auth.development().isOffered(), "accounts for development");
+        requireOffer(auth.development().isOffered(), "development accounts");
         String client = admitted(request);
         DevLoginRequestDto login = DevLoginRequestDto.read(request.json());
         return answer(
@@ -65,11 +65,11 @@ public final class LoginHandlers {
     private ApiResponse bootstrapLogin(ApiRequest request) throws IOException {
         requireOffer(
                 auth.bootstrap().takesPassword() || auth.bootstrap().takesToken(),
-                "an administrator of the settings");
+                "a bootstrap administrator");
         String client = admitted(request);
         BootstrapLoginRequestDto login = BootstrapLoginRequestDto.read(request.json());
         if (login.token().isPresent()) {
-            requireOffer(auth.bootstrap().takesToken(), "an unused token for one sign-in");
+            requireOffer(auth.bootstrap().takesToken(), "an unused one-time sign-in token");
             return answer(
                     auth.bootstrap().withToken(login.token().get(), client),
                     "",
@@ -131,7 +131,7 @@ public final class LoginHandlers {
                             issued -> Me.of(user.principal(), Optional.of(issued.session())));
             case LoginOutcome.Refused _ -> {
                 audit.refused(name, method, "", request);
-                throw Refusals.unauthorized("the user name, the password or the token is wrong");
+                throw Refusals.unauthorized("wrong username, password or token");
             }
             case LoginOutcome.TooMany(Duration retryAfter) -> throw Refusals.tooMany(retryAfter);
         };

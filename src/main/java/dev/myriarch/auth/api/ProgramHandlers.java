@@ -73,8 +73,7 @@ public final class ProgramHandlers {
                                                             issued.session().expiresAt())
                                                     .toValue()));
             case LoginOutcome.Refused _ ->
-                    throw Refusals.unauthorized(
-                            "the code is not valid any more; run the login again");
+                    throw Refusals.unauthorized("the code is no longer valid; run the login again");
             case LoginOutcome.TooMany(Duration retryAfter) -> throw Refusals.tooMany(retryAfter);
         };
     }

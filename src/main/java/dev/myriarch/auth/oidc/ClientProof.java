@@ -102,8 +102,8 @@ public sealed interface ClientProof {
                 }
             }
             throw OidcException.refused(
-                    "the provider takes no signature that the key of auth.oidc.clientKeyFile"
-                            + " makes");
+                    "the provider supports no signature algorithm for the key in"
+                            + " auth.oidc.clientKeyFile");
         }
 
         private static String thumbprint(X509Certificate certificate, String digest) {

@@ -25,7 +25,7 @@ record Fields(Map<String, Value> entries) {
         try {
             return of(Json.read(json, LIMITS), what);
         } catch (JsonException e) {
-            throw OidcException.refused(what + " is no JSON");
+            throw OidcException.refused(what + " is not JSON");
         }
     }
 
@@ -33,7 +33,7 @@ record Fields(Map<String, Value> entries) {
         if (value instanceof Value.Mapping(Map<String, Value> entries)) {
             return new Fields(entries);
         }
-        throw OidcException.refused(what + " is no JSON object");
+        throw OidcException.refused(what + " is not a JSON object");
     }
 
     Optional<String> text(String name) {

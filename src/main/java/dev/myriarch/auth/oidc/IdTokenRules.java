@@ -23,13 +23,13 @@ final class IdTokenRules {
     static void check(Fields claims, String issuer, String clientId, Secret nonce, Instant now) {
         refuseUnless(
                 claims.text("iss").filter(issuer::equals).isPresent(),
-                "the ID token is of another issuer");
+                "the ID token is from another issuer");
         List<String> audience = claims.texts("aud");
         refuseUnless(audience.contains(clientId), "the ID token is for another client");
         Optional<String> party = claims.text("azp");
         refuseUnless(
                 party.map(clientId::equals).orElse(audience.size() == 1),
-                "the ID token was made for another client");
+                "the ID token was issued to another client");
         refuseUnless(
                 claims.time("exp").filter(end -> now.isBefore(end.plus(SKEW))).isPresent(),
                 "the ID token has expired: check the clocks of the provider and of this server");
@@ -43,7 +43,7 @@ final class IdTokenRules {
                 "the ID token belongs to another sign-in");
         refuseUnless(
                 claims.text("sub").filter(sub -> sub.length() <= LONGEST_SUBJECT).isPresent(),
-                "the ID token has no subject of at most 255 characters");
+                "the ID token's subject is missing or longer than 255 characters");
     }
 
     private static boolean isPast(Instant start, Instant now) {

@@ -98,7 +98,8 @@ public final class OidcClient {
                 .filter(login -> state.filter(login.state()::matches).isPresent())
                 .orElseThrow(() ->
                         OidcException.refused(
-                                "the browser began no such sign-in, or took longer than "
+                                "this sign-in wasn't started in this browser, or took"
+                                        + " longer than "
                                         + PATIENCE.toMinutes()
                                         + " minutes"));
     }
@@ -115,7 +116,7 @@ public final class OidcClient {
                         .map(provider.issuer().toString()::equals)
                         .orElse(!seen.metadata().namesItself());
         if (!right) {
-            throw OidcException.refused("the answer is of another provider");
+            throw OidcException.refused("the response is from another provider");
         }
         String code =
                 back.code().orElseThrow(() -> OidcException.refused("the provider sent no code"));
@@ -123,7 +124,7 @@ public final class OidcClient {
         SignedToken token = SignedToken.parse(idToken);
         // An unknown key may be a new one.
         if (!token.isSignedBy(seen.keys()) && !token.isSignedBy(provider.refresh().keys())) {
-            throw OidcException.refused("no key of the provider has signed the ID token");
+            throw OidcException.refused("the ID token is not signed by any of the provider's keys");
         }
         Instant now = clock.instant();
         String issuer = provider.issuer().toString();
@@ -141,7 +142,7 @@ public final class OidcClient {
         form.put("client_id", settings.clientId());
         settings.proof().add(metadata, settings.clientId(), clock.instant(), headers, form);
         ProviderHttp.Answer answer = provider.http().post(metadata.token(), headers, encode(form));
-        Fields fields = Fields.parse(answer.body(), "the answer to the code");
+        Fields fields = Fields.parse(answer.body(), "the token response");
         if (answer.status() != 200) {
             throw OidcException.refused(
                     "the provider rejected the code: %d %s"

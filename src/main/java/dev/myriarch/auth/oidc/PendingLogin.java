@@ -78,7 +78,7 @@ public record PendingLogin(
     }
 
     private static Optional<PendingLogin> parse(byte[] json) {
-        Fields fields = Fields.parse(json, "the cookie of the sign-in");
+        Fields fields = Fields.parse(json, "the sign-in cookie");
         return fields.time("end")
                 .map(end ->
                         new PendingLogin(

@@ -28,7 +28,7 @@ record ProviderMetadata(
         String named = fields.text("issuer").orElse("");
         if (!named.equals(issuer.toString())) {
             throw OidcException.refused(
-                    "the provider calls itself %s: write this into auth.oidc.issuerUrl, if it is right"
+                    "the provider calls itself %s: if that is right, set auth.oidc.issuerUrl to it"
                             .formatted(named.length() <= 200 ? named : named.substring(0, 200)));
         }
         List<String> proofs = fields.texts("token_endpoint_auth_methods_supported");

@@ -32,19 +32,19 @@ final class SignedToken {
     static SignedToken parse(String text) {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 3) {
-            throw OidcException.refused("the ID token has no three parts");
+            throw OidcException.refused("the ID token does not have three parts");
         }
-        Fields header = Fields.parse(decode(parts[0]), "the header of the ID token");
+        Fields header = Fields.parse(decode(parts[0]), "the ID token header");
         if (header.at("crit").isPresent()) {
-            throw OidcException.refused("the ID token needs an extension that is not known");
+            throw OidcException.refused("the ID token requires an unknown extension");
         }
         SignatureAlgorithm algorithm =
                 header.text("alg")
                         .flatMap(SignatureAlgorithm::of)
                         .orElseThrow(() ->
                                 OidcException.refused(
-                                        "the ID token is not signed with RS, PS or ES: let"
-                                                + " the provider sign it with RS256"));
+                                        "the ID token is not signed with RS, PS or ES: set"
+                                                + " the provider to use RS256"));
         return new SignedToken(
                 algorithm,
                 header.text("kid"),

@@ -214,7 +214,7 @@ public final class GitopsHandlers {
         if (!confirmed) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "this revision does not wait for a confirmation; look at the newest one");
+                    "this revision is not waiting for confirmation; check the latest one");
         }
         return askForSync();
     }
@@ -229,7 +229,6 @@ public final class GitopsHandlers {
     private ApiResponse askForSync() {
         bus.publish(new BusEvent.GitopsSyncRequested());
         return ApiResponse.json(
-                202,
-                new ActionAcceptedDto(true, Optional.of("the repository is read now")).toValue());
+                202, new ActionAcceptedDto(true, Optional.of("sync requested")).toValue());
     }
 }

@@ -66,21 +66,21 @@ public final class WebhookHandler {
         if (!PushProof.isValid(request, body, known, clock.instant())) {
             throw new MyriarchException(
                     ErrorCode.UNAUTHORIZED,
-                    "the secret of the webhook is another one than that of"
-                            + " gitops.webhookSecretFile, or the clocks differ by minutes");
+                    "the webhook secret doesn't match gitops.webhookSecretFile, or the"
+                            + " clocks are minutes apart");
         }
         PushNews news = PushNews.read(body);
         if (branch.isPresent() && news.branch().isPresent() && !news.branch().equals(branch)) {
             return accepted("nothing to do: this server reads the branch " + branch.get());
         }
         if (!isNew(request)) {
-            return accepted("nothing to do: this delivery came before");
+            return accepted("nothing to do: duplicate delivery");
         }
         bus.publish(
                 news.commit()
                         .<BusEvent>map(BusEvent.GitopsPushed::new)
                         .orElseGet(BusEvent.GitopsSyncRequested::new));
-        return accepted("the repository is read now");
+        return accepted("sync requested");
     }
 
     /** By digest: the text is whatever the sender likes. */

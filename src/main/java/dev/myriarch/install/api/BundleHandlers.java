@@ -127,7 +127,7 @@ public final class BundleHandlers {
     }
 
     private static ProblemException fetchedAgain() {
-        String text = "the archive was damaged, and the server fetches it again";
+        String text = "the archive was damaged; the server is fetching it again";
         return new ProblemException(
                 ErrorCode.UNAVAILABLE,
                 text,

@@ -57,7 +57,7 @@ public final class HostGate {
             case AgentAuthentication.Accepted _, AgentAuthentication.Refused _ ->
                     throw new MyriarchException(
                             ErrorCode.UNAUTHORIZED,
-                            "this needs an enrollment token that counts, as Authorization: Bearer");
+                            "send a valid enrollment token as Authorization: Bearer");
             case AgentAuthentication.TooMany(Duration retryAfter) -> {
                 failures.takeBack(client);
                 throw tooMany(retryAfter);
@@ -73,7 +73,7 @@ public final class HostGate {
     private static ProblemException tooMany(Duration wait) {
         return new ProblemException(
                 ErrorCode.TOO_MANY_REQUESTS,
-                "too many enrollment tokens that do not count came from this address",
+                "too many invalid enrollment tokens from this address",
                 List.of(),
                 Map.of("Retry-After", Long.toString(wait.toSeconds() + 1)));
     }

@@ -59,7 +59,8 @@ public final class LiveHandlers {
         if (!hub.accepts(owner)) {
             throw new MyriarchException(
                     ErrorCode.UNAVAILABLE,
-                    "too many live streams are open, or the server stops; close some or try again");
+                    "too many live streams are open, or the server is stopping; close some or try"
+                            + " again");
         }
         EventFilter filter =
                 EventFilter.of(caller.principal().role(), request.required(Query.class));

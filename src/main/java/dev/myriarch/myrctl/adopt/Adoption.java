@@ -234,7 +234,7 @@ public final class Adoption {
                         sources.size() == 1 ? List.of() : source.about(),
                         "Fleet",
                         fleet,
-                        "# Takes the agents whose enrollment token has the label %s=%s."
+                        "# Matches agents whose enrollment token has the label %s=%s."
                                 .formatted(LABEL, fleet),
                         "# Any attribute will do as well, such as host.name.");
         lines.add("  selector:");

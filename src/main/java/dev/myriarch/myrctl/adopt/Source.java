@@ -33,7 +33,7 @@ public record Source(String file, String name, List<String> about, Part.Group co
             return new Source(file, name, configuration.about(), configuration.withoutAbout());
         }
         throw new YamlException(
-                "a collector configuration is one map of sections", new Position(1, 1));
+                "a collector configuration must be a single map of sections", new Position(1, 1));
     }
 
     /** What the collector reads. */

@@ -100,7 +100,7 @@ record Argument(String name, String about, Place place, Parameter.Type type, boo
             throw given.invalid(name, "is required: " + about);
         }
         if (place == Place.PATH && !text.orElse("").matches(ID)) {
-            throw given.invalid(name, "must be an id as the lists have it, and not a name");
+            throw given.invalid(name, "must be an id from a list, not a name");
         }
         return text;
     }

@@ -78,7 +78,7 @@ public final class Conversation {
         } catch (MyriarchException list) {
             // One version has lists of messages, which no program is known to send.
             return Optional.of(
-                    error(Value.ofNull(), INVALID_REQUEST, "each line has one message, an object"));
+                    error(Value.ofNull(), INVALID_REQUEST, "each line must be one JSON object"));
         }
         if (!(message.value("method").orElseGet(Value::ofNull)
                 instanceof Value.Text(String method))) {
@@ -128,7 +128,7 @@ public final class Conversation {
                                                                 JsonObject.ofRequest(
                                                                         Value.emptyMapping())),
                                                 assistant)));
-                default -> error(id, METHOD_NOT_FOUND, "there are only tools here");
+                default -> error(id, METHOD_NOT_FOUND, "only tools are supported");
             };
         } catch (MyriarchException e) {
             return error(id, INVALID_PARAMS, String.valueOf(e.getMessage()));
@@ -219,7 +219,7 @@ public final class Conversation {
                         "code",
                         Value.of(UNSUPPORTED_VERSION),
                         "message",
-                        Value.of("this version of the protocol is not known here"),
+                        Value.of("unsupported protocol version"),
                         "data",
                         new Value.Mapping(
                                 Map.of("supported", versions(), "requested", Value.of(version)))));

@@ -37,7 +37,7 @@ enum Tool {
             about("id", "Id of the agent")),
     EVENTS(
             Operation.LIST_AGENT_EVENTS,
-            "What happened to an agent, the newest first.",
+            "What happened to an agent, latest first.",
             about("id", "Id of the agent")),
     WHY(
             Operation.EXPLAIN_AGENT,
@@ -50,65 +50,65 @@ enum Tool {
             "What differs between two configurations of an agent: assigned (what Git says), desired"
                     + " (what it is offered) and effective (what it runs).",
             about("id", "Id of the agent"),
-            about("from", "desired when missing"),
-            about("to", "effective when missing")),
+            about("from", "Default: desired"),
+            about("to", "Default: effective")),
     PLAN(
             Operation.PLAN_GIT_OPS_REVISION,
-            "What a branch of the repository would do to the agents that there are. Changes"
-                    + " nothing, and can take minutes.",
+            "What a branch would do to the current agents. Changes nothing, and can take"
+                    + " minutes.",
             about("branch", "Name of the branch")),
     ROLLOUTS(
             Operation.LIST_ROLLOUTS,
-            "Lists rollouts, the newest first, and which of them wait for a person.",
+            "Lists rollouts, latest first, and which of them wait for a person.",
             about("fleet", "Only rollouts of this fleet"),
             about("status", "Only rollouts with this status"),
-            about("active", "true: only those to which something can still happen")),
+            about("active", "true: only unfinished rollouts")),
     ROLLOUT(
             Operation.GET_ROLLOUT,
-            "One rollout with its waves. Its field waiting says why it does not move, since when,"
-                    + " and what ends that.",
+            "One rollout with its waves. The waiting field says why it is blocked, since"
+                    + " when, and what will unblock it.",
             about("id", "Id of the rollout")),
     ROLLOUT_AGENTS(
             Operation.LIST_ROLLOUT_TARGETS,
-            "The agents of a rollout. The field waiting says why one does not move.",
+            "The agents in a rollout. The waiting field says why one is blocked.",
             about("id", "Id of the rollout"),
             about("status", "Only agents with this status"),
             about("agent", "Only the agent with this id"),
-            about("sort", "activity: what moves comes first")),
+            about("sort", "activity: agents in progress come first")),
     RELEASES(
             Operation.LIST_RELEASES,
-            "Lists releases of collectors, the newest first, with counts of what they break.",
-            about("distribution", "otelcol-contrib when missing")),
+            "Lists releases of collectors, latest first, with counts of what they break.",
+            about("distribution", "Default: otelcol-contrib")),
     WHAT_BREAKS(
             Operation.COMPARE_VERSIONS,
             "What changes and breaks between two versions of collectors, and for which fleets."
                     + " What concerns the most agents comes first.",
-            about("distribution", "otelcol-contrib when missing"),
-            about("from", "The version that runs, such as 0.150.0"),
-            about("to", "The version that is to run")),
+            about("distribution", "Default: otelcol-contrib"),
+            about("from", "The current version, such as 0.150.0"),
+            about("to", "The target version")),
     AUDIT(
             Operation.LIST_AUDIT_EVENTS,
-            "Who did what, and who was refused what, the newest first.",
+            "Who did what, and who was refused what, latest first.",
             about("actor", "Name of a person or an API token, or system or gitops"),
-            about("action", "Such as rollout.pause; rollout.* for all that begin so"),
-            about("targetId", "Id or name of what it was done to"),
+            about("action", "Such as rollout.pause, or rollout.* to match a prefix"),
+            about("targetId", "ID or name of the target"),
             about("fleet", "Only what is about this fleet"),
             about("result", "success or failure"),
             about("from", "Not before this time, such as 2026-01-31T00:00:00Z"),
             about("to", "Before this time")),
     PAUSE_ROLLOUT(
             Operation.PAUSE_ROLLOUT,
-            "CHANGES SOMETHING: no further agent of the rollout is begun, until a person resumes"
-                    + " it. Agents under way are finished.",
+            "CHANGES SOMETHING: pauses the rollout until a person resumes it. Agents in"
+                    + " progress will finish.",
             about("id", "Id of the rollout"),
-            about("expectedStatus", "The status that you saw; nothing is done in another one"),
+            about("expectedStatus", "The status you last saw; nothing is done if it has changed"),
             about("reason", "Why, in the words of the person who asked for it")),
     ABORT_ROLLOUT(
             Operation.ABORT_ROLLOUT,
             "CHANGES SOMETHING: ends the rollout. Agents keep what they have, so some have the new"
                     + " state and some the old one.",
             about("id", "Id of the rollout"),
-            about("expectedStatus", "The status that you saw; nothing is done in another one"),
+            about("expectedStatus", "The status you last saw; nothing is done if it has changed"),
             about("reason", "Why, in the words of the person who asked for it"));
 
     /** More than that nobody reads, and an assistant forgets what it was asked. */
@@ -190,13 +190,12 @@ enum Tool {
                         arguments.add(
                                 new Argument(
                                         "limit",
-                                        "How many; 20 when missing",
+                                        "Maximum number of items (default: 20)",
                                         Argument.Place.QUERY,
                                         PAGE,
                                         false));
                 case "offset" ->
-                        arguments.add(
-                                Argument.of(operation, "offset", "How many to pass over before"));
+                        arguments.add(Argument.of(operation, "offset", "Number of items to skip"));
                 default -> {
                     // Only those that have a note.
                 }

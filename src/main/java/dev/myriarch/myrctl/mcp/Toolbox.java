@@ -91,7 +91,7 @@ public final class Toolbox {
                         .orElseThrow(() ->
                                 new MyriarchException(
                                         ErrorCode.BAD_REQUEST,
-                                        "there is no such tool; tools/list has them"));
+                                        "there is no such tool; see tools/list"));
         if (!isAllowed(tool)) {
             throw new MyriarchException(
                     ErrorCode.FORBIDDEN,

@@ -20,7 +20,7 @@ public record Access(URI server, Secret token, Optional<Path> caFile) {
         if (!isWeb || server.getHost() == null) {
             throw new RemoteException(
                     RemoteException.Kind.TROUBLE,
-                    "\"%s\" is no address of a server; it looks like https://myriarch.example"
+                    "\"%s\" is not a server URL such as https://myriarch.example"
                             .formatted(server));
         }
     }

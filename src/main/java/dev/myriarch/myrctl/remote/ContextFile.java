@@ -57,7 +57,7 @@ public record ContextFile(Path file) {
         }
         try {
             refuseOthers();
-            JsonObject root = JsonObject.readStored(Files.readString(file), "the file of contexts");
+            JsonObject root = JsonObject.readStored(Files.readString(file), "the contexts file");
             Map<String, Access> all = new LinkedHashMap<>();
             for (JsonObject each : root.objects("contexts")) {
                 all.put(
@@ -83,7 +83,7 @@ public record ContextFile(Path file) {
         if (!more.isEmpty()) {
             throw new RemoteException(
                     Kind.TROUBLE,
-                    "others may use %s, which holds tokens: chmod 600 it, or sign in again"
+                    "other users can access %s, which holds tokens: chmod 600 it, or sign in again"
                             .formatted(file));
         }
     }

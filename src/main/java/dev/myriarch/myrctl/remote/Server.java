@@ -134,7 +134,7 @@ public final class Server implements AutoCloseable {
             if (answer.isEmpty() && response.body().length > 0) {
                 throw new RemoteException(
                         Kind.TROUBLE,
-                        "%s answers with something else than JSON; is this the address of myriarch?"
+                        "%s did not respond with JSON; is it a myriarch server?"
                                 .formatted(access.server()));
             }
             return answer.orElseGet(Value::emptyMapping);
@@ -182,17 +182,16 @@ public final class Server implements AutoCloseable {
     /** The JDK's client often gives nothing but the name of a class. */
     private static String reason(IOException e) {
         return switch (e) {
-            case HttpTimeoutException _ -> "it took too long";
+            case HttpTimeoutException _ -> "timed out";
             case ConnectException _ ->
                     e.getCause() != null
                                     && e.getCause().getCause() instanceof UnresolvedAddressException
-                            ? "the name of the host is not known"
+                            ? "unknown host name"
                             : "nothing is listening there; is the server running?";
             case SSLException _ when isUnknownAuthority(e) ->
-                    "its certificate is from an authority that is not known here; name the file"
-                            + " with the authority (PEM) with --ca-file at the login, or in"
-                            + " MYRCTL_CA_FILE";
-            default -> Objects.requireNonNullElse(e.getMessage(), "the connection broke");
+                    "its certificate is from an unknown CA; pass the CA file (PEM) with"
+                            + " --ca-file at login, or in MYRCTL_CA_FILE";
+            default -> Objects.requireNonNullElse(e.getMessage(), "connection lost");
         };
     }
 

@@ -30,7 +30,7 @@ final class TextReport {
                                     report.passed() ? "valid" : "not valid",
                                     report.counts(),
                                     report.errors() == 0 && !report.passed()
-                                            ? ", and --strict accepts no warning"
+                                            ? ", and --strict allows no warnings"
                                             : ""));
             out.append("\"myrctl explain CODE\" says more about a code\n");
         }

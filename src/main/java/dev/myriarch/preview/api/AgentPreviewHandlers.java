@@ -193,8 +193,7 @@ public final class AgentPreviewHandlers {
         return active.get()
                 .orElseThrow(() ->
                         new MyriarchException(
-                                ErrorCode.NOT_FOUND,
-                                "no revision of the repository was applied yet"));
+                                ErrorCode.NOT_FOUND, "no revision has been applied yet"));
     }
 
     /**

@@ -78,11 +78,11 @@ public final class PlanHandlers {
         GitOpsPlanRequestDto asked = GitOpsPlanRequestDto.read(request.json());
         if (asked.branch().isPresent() == asked.files().isPresent()) {
             throw new MyriarchException(
-                    ErrorCode.BAD_REQUEST, "send either the name of a branch or files");
+                    ErrorCode.BAD_REQUEST, "send either a branch name or files");
         }
         if (!turn.tryAcquire()) {
             throw new MyriarchException(
-                    ErrorCode.TOO_MANY_REQUESTS, "another plan is being made; try again soon");
+                    ErrorCode.TOO_MANY_REQUESTS, "another plan is running; try again soon");
         }
         try {
             return ApiResponse.json(inTime(asked).toValue());
@@ -99,12 +99,11 @@ public final class PlanHandlers {
                 case TimeLimiter.Result.Crashed(Throwable cause) -> {
                     limiter.report(cause);
                     throw new MyriarchException(
-                            ErrorCode.INTERNAL, "the plan failed; the log of the server says why");
+                            ErrorCode.INTERNAL, "the plan failed; see the server log");
                 }
                 case TimeLimiter.Result.Overdue(), TimeLimiter.Result.Refused() ->
                         throw new MyriarchException(
-                                ErrorCode.TOO_MANY_REQUESTS,
-                                "the plan takes too long and was given up");
+                                ErrorCode.TOO_MANY_REQUESTS, "the plan timed out");
             };
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -33,8 +33,7 @@ public final class RenderingBodies {
                         .anyMatch(each -> each.code() == IssueCode.TIME_BUDGET_EXCEEDED)) {
                     throw new MyriarchException(
                             ErrorCode.VALIDATION_FAILED,
-                            "the rendering takes too long and was given up; make the templates"
-                                    + " simpler");
+                            "rendering timed out; simplify the templates");
                 }
                 yield new RenderResponseDto(
                         blueprint,

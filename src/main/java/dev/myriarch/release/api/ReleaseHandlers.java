@@ -233,8 +233,7 @@ public final class ReleaseHandlers {
         SemanticVersion from = version(query.text("from").orElseThrow());
         SemanticVersion to = version(query.text("to").orElseThrow());
         if (from.compareTo(to) > 0) {
-            throw new MyriarchException(
-                    ErrorCode.BAD_REQUEST, "from must be the older one of the two versions");
+            throw new MyriarchException(ErrorCode.BAD_REQUEST, "from must be the older version");
         }
         List<Release> between =
                 stores.releases().between(distribution, from, to).stream()
@@ -266,12 +265,12 @@ public final class ReleaseHandlers {
         if (!source.enabled()) {
             throw new MyriarchException(
                     ErrorCode.PRECONDITION_FAILED,
-                    "the settings turn this off with releases.enabled");
+                    "release checks are off: releases.enabled is false");
         }
         bus.publish(new BusEvent.ReleasesRequested());
         return ApiResponse.json(
                 202,
-                new ActionAcceptedDto(true, Optional.of("%s is asked now".formatted(source.name())))
+                new ActionAcceptedDto(true, Optional.of("checking %s now".formatted(source.name())))
                         .toValue());
     }
 

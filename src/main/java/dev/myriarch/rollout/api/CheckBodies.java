@@ -62,7 +62,7 @@ final class CheckBodies {
                 open.map(CheckState::nextAt),
                 open.map(each -> each.timeoutAt(check)),
                 state.map(each -> CheckWords.progress(check, each, open.flatMap(_ -> now)))
-                        .orElse("begins when the agents of the wave are ready"),
+                        .orElse("starts when the wave's agents are ready"),
                 state.map(CheckState::samples).orElse(List.of()).stream()
                         .map(CheckBodies::sample)
                         .toList());

@@ -320,7 +320,7 @@ public final class RolloutHandlers {
 
     private static RolloutId id(ApiRequest request) {
         return RolloutId.parse(request.path("id"))
-                .orElseThrow(() -> RolloutQueries.badRequest("the id of a rollout is a UUID"));
+                .orElseThrow(() -> RolloutQueries.badRequest("the rollout ID must be a UUID"));
     }
 
     private static MyriarchException unknown(RolloutId id) {

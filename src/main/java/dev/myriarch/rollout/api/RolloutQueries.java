@@ -68,7 +68,7 @@ final class RolloutQueries {
     private static UUID rollout(String text) {
         return RolloutId.parse(text)
                 .map(RolloutId::uuid)
-                .orElseThrow(() -> badRequest("query parameter after must be the id of a rollout"));
+                .orElseThrow(() -> badRequest("query parameter after must be a rollout ID"));
     }
 
     /** No stored text holds U+0000, so whoever asks for one made a mistake. */

@@ -96,7 +96,7 @@ public final class WindowHandlers {
         try {
             return Rfc3339.parse(text);
         } catch (DateTimeException e) {
-            throw RolloutQueries.badRequest("at is a time such as 2026-12-17T22:00:00Z");
+            throw RolloutQueries.badRequest("at must be a time such as 2026-12-17T22:00:00Z");
         }
     }
 

@@ -71,7 +71,8 @@ public final class SavedFilterHandlers {
         if (shared && !mayShare(principal)) {
             throw new MyriarchException(
                     ErrorCode.FORBIDDEN,
-                    "only operators of all fleets share filters; save it for yourself");
+                    "only operators with access to all fleets can share filters; save it for"
+                            + " yourself");
         }
         String name = readable("name", asked.name().strip());
         if (name.isEmpty()) {
@@ -95,7 +96,7 @@ public final class SavedFilterHandlers {
         if (!filters.add(filter)) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "you have a filter \"%s\" already; delete it first, or choose another name"
+                    "you already have a filter \"%s\"; delete it first, or choose another name"
                             .formatted(name));
         }
         return ApiResponse.json(201, body(filter).toValue());
@@ -122,7 +123,7 @@ public final class SavedFilterHandlers {
                         .isPresent();
         if (!deleted) {
             throw new MyriarchException(
-                    ErrorCode.NOT_FOUND, "there is no such filter that you may delete");
+                    ErrorCode.NOT_FOUND, "there is no such filter, or you can't delete it");
         }
         return ApiResponse.noContent();
     }

@@ -44,7 +44,7 @@ final class FleetStates {
         return switch (rollout.state().status()) {
             case FAILED, ROLLING_BACK ->
                     Optional.of(
-                            "the last rollout of a version is %s; abort rollout %s first"
+                            "the last version rollout is %s; abort rollout %s first"
                                     .formatted(
                                             rollout.state().status().text().replace('_', ' '),
                                             rollout.id()));

@@ -127,7 +127,7 @@ public final class VersionHandlers {
                         asked(request, found, body.reason(), body.expectedTargetVersion()));
         FleetState after = check(outcome, request);
         if (outcome instanceof Outcome.Unchanged) {
-            return answer(after, Optional.empty(), "the fleet has this target already");
+            return answer(after, Optional.empty(), "the fleet already has this target");
         }
         Optional<VersionSelection.Planned> plan = planned.await(after.fleet().name(), version);
         return answer(after, plan, message(plan));
@@ -135,7 +135,7 @@ public final class VersionHandlers {
 
     private static String message(Optional<VersionSelection.Planned> plan) {
         if (plan.isEmpty()) {
-            return "the choice is stored; the rollout follows when the leader has planned it";
+            return "saved; the rollout will start once it is planned";
         }
         return plan.get().rollout().isPresent() ? "" : "no collector of the fleet needs an update";
     }

@@ -144,7 +144,7 @@ final class AgentActionsServerTest {
         HttpResponse<String> accepted = act("restart");
         assertThat(accepted.statusCode()).isEqualTo(202);
         assertThat(accepted.body())
-                .isEqualTo("{\"accepted\":true,\"message\":\"a restart was asked for\"}");
+                .isEqualTo("{\"accepted\":true,\"message\":\"restart requested\"}");
         assertThat(agent().upkeep().restartRequested()).contains(SampleAgents.NOW);
         assertThat(bus.published())
                 .containsExactly(new BusEvent.AgentCommanded(List.of(SampleAgents.ID)));

@@ -182,9 +182,9 @@ final class AgentCauseTest {
     @Test
     void driftNamesWhatItWaitsFor() {
         assertThat(cause("drift", Optional.of(NEW), Optional.of(OLD)))
-                .contains("configuration 22222222 waits for its rollout");
+                .contains("configuration 22222222 is waiting for rollout");
         assertThat(cause("drift", Optional.of(NEW), Optional.empty()))
-                .contains("configuration 22222222 waits for its rollout");
+                .contains("configuration 22222222 is waiting for rollout");
         assertThat(cause("drift", Optional.empty(), Optional.of(OLD)))
                 .contains("no longer configured by Git; keeps its last configuration");
     }

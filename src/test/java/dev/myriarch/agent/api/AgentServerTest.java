@@ -204,7 +204,7 @@ final class AgentServerTest {
         assertThat(refused("/agents?limit=501")).contains("query parameter limit must be");
         assertThat(refused("/agents/facets?limit=1")).contains("unknown query parameter limit");
         assertThat(refused(AGENT + "/events?limit=501")).contains("query parameter limit must be");
-        assertThat(refused("/agents/nobody")).contains("the id of an agent is a UUID");
+        assertThat(refused("/agents/nobody")).contains("the agent ID must be a UUID");
         assertThat(refused(AGENT + "/desired-config?which=other")).contains("desired, assigned");
     }
 
@@ -493,7 +493,7 @@ final class AgentServerTest {
         assertThat(missing("effective")).contains("capability ReportsEffectiveConfig");
 
         assigned(Optional.of("edge"), Optional.of(SampleAgents.OLD), "");
-        assertThat(missing("assigned")).contains("is not stored any more");
+        assertThat(missing("assigned")).contains("is no longer stored");
         assertThat(missing("desired")).contains("nothing is offered to the agent yet");
 
         assigned(Optional.empty(), Optional.empty(), "");
@@ -615,7 +615,7 @@ final class AgentServerTest {
     void theExplanationSaysWhyNothingIsRendered() throws Exception {
         HttpResponse<String> none = server.get(AGENT + "/explain");
         assertThat(none.statusCode()).isEqualTo(404);
-        assertThat(none.body()).contains("no revision of the repository was applied yet");
+        assertThat(none.body()).contains("no revision has been applied yet");
 
         TestRepository base = TestRepository.empty().blueprint("b", TestRepository.MINIMAL_CONFIG);
         snapshot = Optional.of(base.snapshot());

@@ -111,17 +111,20 @@ final class OidcClientTest {
                 claim("azp", Value.of("grafana"), "another client"),
                 claim("nonce", Value.of("of another sign-in"), "another sign-in"),
                 claim("nonce", Value.ofNull(), "another sign-in"),
-                claim("sub", Value.of(""), "no subject"),
-                claim("sub", Value.of("x".repeat(256)), "no subject"),
+                claim("sub", Value.of(""), "subject is missing"),
+                claim("sub", Value.of("x".repeat(256)), "subject is missing"),
                 claim("exp", Value.of(NOW.getEpochSecond() - 120), "expired"),
                 claim("exp", Value.ofNull(), "expired"),
                 claim("iat", Value.of(NOW.getEpochSecond() + 121), "future"),
                 claim("nbf", Value.of(NOW.getEpochSecond() + 121), "future"),
-                wrong("no signature", each -> each.forge = OidcClientTest::unsigned, "not signed"),
+                wrong(
+                        "no signature",
+                        each -> each.forge = OidcClientTest::unsigned,
+                        "not signed with"),
                 wrong(
                         "HMAC with the public key",
                         each -> each.forge = _ -> confused(each),
-                        "not signed"),
+                        "not signed with"),
                 wrong(
                         "other content",
                         each ->
@@ -134,11 +137,11 @@ final class OidcClientTest {
                 wrong(
                         "a signature of another algorithm",
                         each -> each.forge = token -> header("PS256") + rest(token),
-                        "no key"),
+                        "not signed by any"),
                 wrong(
                         "an elliptic curve that the key is not on",
                         each -> each.forge = token -> header("ES256") + rest(token),
-                        "no key"),
+                        "not signed by any"),
                 wrong(
                         "a key of somebody else",
                         each -> {
@@ -149,7 +152,7 @@ final class OidcClientTest {
                                         return other.idToken();
                                     };
                         },
-                        "no key"),
+                        "not signed by any"),
                 wrong("no token", each -> each.forge = _ -> "a.b", "three parts"));
     }
 
@@ -269,17 +272,17 @@ final class OidcClientTest {
                         Optional.of("x" + cookie),
                         Optional.of(cookie.substring(0, cookie.length() - 4)))) {
             assertThatThrownBy(() -> client.pending(wrong, state))
-                    .hasMessageContaining("no such sign-in");
+                    .hasMessageContaining("wasn't started in this browser");
         }
         assertThatThrownBy(() -> client.pending(Optional.of(cookie), Optional.empty()))
-                .hasMessageContaining("no such sign-in");
+                .hasMessageContaining("wasn't started in this browser");
         byte[] otherKey = "x".repeat(32).getBytes(StandardCharsets.US_ASCII);
         for (OidcClient stranger :
                 List.of(
                         client(HostileProvider.ISSUER, otherKey),
                         client(URI.create("https://other.example"), KEY))) {
             assertThatThrownBy(() -> stranger.pending(Optional.of(cookie), state))
-                    .hasMessageContaining("no such sign-in");
+                    .hasMessageContaining("wasn't started in this browser");
         }
         assertThat(
                         client(HostileProvider.ISSUER, KEY)
@@ -290,7 +293,7 @@ final class OidcClientTest {
 
         clock.advance(Duration.ofMinutes(10));
         assertThatThrownBy(() -> client.pending(Optional.of(cookie), state))
-                .hasMessageContaining("no such sign-in");
+                .hasMessageContaining("wasn't started in this browser");
     }
 
     /** People may change the others as they like, also to the address of an administrator. */

@@ -98,8 +98,7 @@ final class WebhookServerTest {
     void theCommitOfThePushIsPassedOn() throws Exception {
         HttpResponse<String> answer = post(PUSH, "X-Hub-Signature-256", github(PUSH));
 
-        assertThat(answer.body())
-                .isEqualTo("{\"accepted\":true,\"message\":\"the repository is read now\"}");
+        assertThat(answer.body()).isEqualTo("{\"accepted\":true,\"message\":\"sync requested\"}");
         assertThat(bus.published()).containsExactly(new BusEvent.GitopsPushed(COMMIT));
     }
 
@@ -181,7 +180,7 @@ final class WebhookServerTest {
                 Map.of("X-GitHub-Delivery", "1", "X-Gitlab-Event-UUID", "2").entrySet()) {
             post(PUSH, "X-Gitlab-Token", "secret", id.getKey(), id.getValue());
             assertThat(post(PUSH, "X-Gitlab-Token", "secret", id.getKey(), id.getValue()).body())
-                    .contains("this delivery came before");
+                    .contains("duplicate delivery");
         }
         assertThat(bus.published()).hasSize(2);
     }

@@ -92,8 +92,8 @@ class ConversationTest {
                     {                                                       | -32700 | ends too early
                     {"id":1,"id":2,"method":"ping"}                         | -32700 | occurs twice
                     GET / HTTP/1.1                                          | -32700 | line 1
-                    []                                                      | -32600 | an object
-                    [{"jsonrpc":"2.0","id":1,"method":"ping"}]              | -32600 | an object
+                    []                                                      | -32600 | one JSON object
+                    [{"jsonrpc":"2.0","id":1,"method":"ping"}]              | -32600 | one JSON object
                     {}                                                      | -32600 | method
                     {"id":1,"method":7}                                     | -32600 | method
                     {"id":{},"method":"ping"}                               | -32600 | id must be
@@ -105,7 +105,7 @@ class ConversationTest {
                     {"id":1,"method":"tools/call","params":{"name":"sh"}}   | -32602 | no such tool
                     {"id":1,"method":"tools/call","params":{"name":"approve_rollout"}} | -32602 | no such tool
                     {"id":1,"method":"tools/call","params":{"name":"pause_rollout"}}   | -32602 | --allow-actions
-                    {"id":1,"method":"ping","params":{"_meta":{"io.modelcontextprotocol/protocolVersion":"9"}}} | -32022 | not known
+                    {"id":1,"method":"ping","params":{"_meta":{"io.modelcontextprotocol/protocolVersion":"9"}}} | -32022 | unsupported protocol version
                     """)
     void whatIsWrongIsAnsweredAndTheConversationGoesOn(String line, int code, String why)
             throws IOException {
@@ -157,8 +157,8 @@ class ConversationTest {
             quoteCharacter = '~',
             textBlock =
                     """
-                    why        | {"id":"web-1"}                  | must be an id as the lists have it
-                    why        | {"id":"../../system/info"}      | must be an id as the lists have it
+                    why        | {"id":"web-1"}                  | must be an id from a list
+                    why        | {"id":"../../system/info"}      | must be an id from a list
                     why        | {}                              | id is required: Id of the agent
                     agents     | {"hostname":"web-1"}            | known are q, state, fleet
                     agents     | {"limit":1000}                  | limit must be between 1 and 50
