@@ -14,6 +14,7 @@ import dev.myriarch.domain.IssueCode;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,6 +31,12 @@ final class FieldWalk {
      * on since 0.138.0; the descriptions do not list it.
      */
     private static final String SWITCH = "enabled";
+
+    /** Keys that old guides still show and that collectors were seen to refuse, with the remedy. */
+    private static final Map<String, String> GONE =
+            Map.of(
+                    "telemetry::metrics::address",
+                    "write readers: [{pull: {exporter: {prometheus: {host: HOST, port: PORT}}}}]");
 
     private final String component;
     private final FieldShape root;
@@ -208,7 +215,7 @@ final class FieldWalk {
         if (isSwitch || key.contains("${") || isFull()) {
             return;
         }
-        boolean isInDoubt = custom || described.precision() == Precision.NEAR;
+        boolean isInDoubt = (custom && !GONE.containsKey(join(path, key))) || described.precision() == Precision.NEAR;
         // Keys that are passed over count towards no limit, so they must not cost a whole hint.
         if (isInDoubt
                 && shape.fields().keySet().stream()
@@ -232,7 +239,7 @@ final class FieldWalk {
                                         Quote.of(key),
                                         place,
                                         described.text(),
-                                        hint.text()));
+                                        GONE.getOrDefault(join(path, key), hint.text())));
         add(new Located(join(path, key), finding));
     }
 

@@ -247,6 +247,8 @@ final class FieldCheckTest {
                         "unknown_component_field 1 c.service.telemetry.los");
         assertThat(codes("service: {telemetry: {logs: {levvel: info}, metrics: {level: none}}}"))
                 .containsExactly("unknown_component_field 1 c.service.telemetry.logs.levvel");
+        assertThat(codes("service: {telemetry: {metrics: {address: ':8888'}}}"))
+                .containsExactly("unknown_component_field 1 c.service.telemetry.metrics.address");
     }
 
     @Test
