@@ -3,7 +3,7 @@ package dev.myriarch.myrctl.adopt;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,14 +28,17 @@ public final class SourceNames {
     /** A different name for each file. */
     public static List<String> of(List<Path> files) {
         List<String> names = new ArrayList<>();
-        Set<String> plain = new HashSet<>();
-        boolean telling =
-                files.stream()
-                        .map(SourceNames::stem)
-                        .allMatch(name -> !GENERAL.contains(name) && plain.add(name));
+        List<String> stems = files.stream().map(SourceNames::stem).toList();
+        List<String> folders = files.stream().map(SourceNames::folder).toList();
         List<String> taken = new ArrayList<>();
         for (Path file : files) {
-            String name = telling || files.size() == 1 ? stem(file) : folder(file);
+            boolean shared = Collections.frequency(stems, stem(file)) > 1;
+            boolean folderTells =
+                    files.size() > 1 && Collections.frequency(folders, folder(file)) == 1;
+            String name =
+                    shared || (folderTells && GENERAL.contains(stem(file)))
+                            ? folder(file)
+                            : stem(file);
             names.add(unique(name, taken));
         }
         return names;
