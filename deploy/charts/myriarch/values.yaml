@@ -106,6 +106,7 @@ podSecurityContext:
 metrics:
   # For the Prometheus Operator.
   serviceMonitor: {enabled: false, interval: 30s, labels: {}}
-  prometheusRule: {enabled: false, labels: {}}
+  # runbookUrl is where a browser finds docs/operate/alerts.md; alerts then link to it. Charts of a release name theirs.
+  prometheusRule: {enabled: false, labels: {}, runbookUrl: ""}
   # For the sidecar of Grafana, which looks for this label.
   dashboards: {enabled: false, labels: {grafana_dashboard: "1"}}

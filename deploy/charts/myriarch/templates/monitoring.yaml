@@ -21,7 +21,11 @@ metadata:
   labels:
     {{- include "myriarch.labels" . | nindent 4 }}
     {{- with .Values.metrics.prometheusRule.labels }}{{ toYaml . | nindent 4 }}{{ end }}
-spec: {{- .Files.Get "files/alerts.yaml" | nindent 2 }}
+{{- $rules := .Files.Get "files/alerts.yaml" }}
+{{- with .Values.metrics.prometheusRule.runbookUrl }}
+{{- $rules = replace "runbook: docs/operate/alerts.md" (print "runbook_url: " .) $rules }}
+{{- end }}
+spec: {{- $rules | nindent 2 }}
 {{- end }}
 {{- if .Values.metrics.dashboards.enabled }}
 ---
