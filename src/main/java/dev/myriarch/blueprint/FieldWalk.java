@@ -215,7 +215,9 @@ final class FieldWalk {
         if (isSwitch || key.contains("${") || isFull()) {
             return;
         }
-        boolean isInDoubt = (custom && !GONE.containsKey(join(path, key))) || described.precision() == Precision.NEAR;
+        boolean isInDoubt =
+                (custom && !GONE.containsKey(join(path, key)))
+                        || described.precision() == Precision.NEAR;
         // Keys that are passed over count towards no limit, so they must not cost a whole hint.
         if (isInDoubt
                 && shape.fields().keySet().stream()

@@ -10,20 +10,27 @@ import java.util.regex.Pattern;
  * the value as it came; whatever else a value has, no quote, no variable and no token gets through.
  */
 final class CommandValues {
-    private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
-    private static final String TITLE =
-            "[A-Za-z0-9]([A-Za-z0-9 .,:/@+()#%=~-]{0,98}[A-Za-z0-9.,:/@+()#%=~-])?";
+    private static final Form NAME = Form.word(63, "._-");
+    private static final Form TITLE =
+            new Form(
+                    Pattern.compile(
+                            "[A-Za-z0-9]([A-Za-z0-9 .,:/@+()#%=~-]{0,98}[A-Za-z0-9.,:/@+()#%=~-])?"),
+                    "must start with a letter or digit and use at most 100 of A-Z a-z 0-9 .,:/@+()#%=~- and inner spaces");
+    private static final Form ZONE =
+            new Form(
+                    Pattern.compile("[A-Za-z][A-Za-z0-9._+/-]{0,63}"),
+                    "must be a time zone such as Europe/Berlin");
 
     /** What a host says of its site before it is there, in the order of the installers' options. */
     static final Map<String, Attribute> ATTRIBUTES = new LinkedHashMap<>();
 
     static {
         add("site.type", NAME, "--site-type", "-SiteType");
-        add("site.id", "[A-Za-z0-9][A-Za-z0-9._:-]{0,62}", "--site-id", "-SiteId");
+        add("site.id", Form.word(63, "._:-"), "--site-id", "-SiteId");
         add("site.name", TITLE, "--site-name", "-SiteName");
-        add("site.country", "[A-Za-z0-9][A-Za-z0-9._-]{0,15}", "--site-country", "-SiteCountry");
+        add("site.country", Form.word(16, "._-"), "--site-country", "-SiteCountry");
         add("site.region", TITLE, "--site-region", "-SiteRegion");
-        add("site.timezone", "[A-Za-z][A-Za-z0-9._+/-]{0,63}", "--site-timezone", "-SiteTimezone");
+        add("site.timezone", ZONE, "--site-timezone", "-SiteTimezone");
         add("deployment.environment.name", NAME, "--environment", "-Environment");
     }
 
@@ -40,10 +47,20 @@ final class CommandValues {
     private CommandValues() {}
 
     /** What a site may say, and with which option the installers take it. */
-    record Attribute(Pattern pattern, String linux, String windows) {}
+    record Attribute(Pattern pattern, String rule, String linux, String windows) {}
 
-    private static void add(String key, String pattern, String linux, String windows) {
-        ATTRIBUTES.put(key, new Attribute(Pattern.compile(pattern), linux, windows));
+    /** A pattern, and the same in words. */
+    private record Form(Pattern pattern, String rule) {
+        static Form word(int longest, String signs) {
+            return new Form(
+                    Pattern.compile("[A-Za-z0-9][A-Za-z0-9%s]{0,%s}".formatted(signs, longest - 1)),
+                    "must start with a letter or digit and use at most %s of A-Z a-z 0-9 %s (no spaces)"
+                            .formatted(longest, signs));
+        }
+    }
+
+    private static void add(String key, Form form, String linux, String windows) {
+        ATTRIBUTES.put(key, new Attribute(form.pattern(), form.rule(), linux, windows));
     }
 
     static boolean isSafe(String value) {
@@ -55,8 +72,7 @@ final class CommandValues {
         Attribute attribute = Optional.ofNullable(ATTRIBUTES.get(key)).orElseThrow();
         return attribute.pattern().matcher(value).matches() && isSafe(value)
                 ? Optional.empty()
-                : Optional.of(
-                        "may have letters, digits and a few signs, and begins with a letter or a digit");
+                : Optional.of(attribute.rule());
     }
 
     static boolean isPath(String value, boolean isWindows) {
