@@ -69,3 +69,84 @@ tests:
             exp_annotations:
               summary: 100% of all collectors are offline.
               runbook: docs/operate/alerts.md#myriarchagentsoffline
+  # An hour just short of each limit, then beyond it.
+  - interval: 1m
+    input_series:
+      - {series: 'myriarch_db_waiting{instance="a"}', values: "2x320"}
+      - {series: 'myriarch_db_reads_waiting{instance="a"}', values: "2x320"}
+      - {series: 'myriarch_db_writes_waiting{instance="a"}', values: "2x320"}
+      - {series: 'myriarch_peer_work_waiting{instance="a", peers="agents"}', values: "4x60 5x260"}
+      - {series: 'myriarch_gitops_last_success_timestamp_seconds', values: "0+60x40 2400x280"}
+      - {series: 'myriarch_config_sync{state="failed"}', values: "0x60 3x260"}
+      - {series: 'myriarch_artifact_downloads_total{result="refused"}', values: "0x60 1x260"}
+      - {series: 'myriarch_audit_unchained_seconds', values: "300x60 301x260"}
+      - {series: 'myriarch_jvm_memory_used_bytes{instance="a", area="heap"}', values: "91x60 95x260"}
+      - {series: 'myriarch_jvm_memory_max_bytes{instance="a"}', values: "100x320"}
+      - {series: 'myriarch_process_open_fds{instance="a"}', values: "79x60 90x260"}
+      - {series: 'myriarch_process_max_fds{instance="a"}', values: "100x320"}
+      - {series: 'myriarch_read_only', values: "0x60 1x260"}
+    alert_rule_test:
+      - {eval_time: 60m, alertname: MyriarchDatabaseBusy}
+      - eval_time: 95m
+        alertname: MyriarchDatabaseBusy
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: 11 requests and messages wait in a, most likely for the database.
+              runbook: docs/operate/alerts.md#myriarchdatabasebusy
+      - {eval_time: 60m, alertname: MyriarchGitNotRead}
+      - eval_time: 95m
+        alertname: MyriarchGitNotRead
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: No valid revision was read for more than half an hour. Changes in Git do not arrive.
+              runbook: docs/operate/alerts.md#myriarchgitnotread
+      - {eval_time: 60m, alertname: MyriarchConfigurationsFailed}
+      - eval_time: 95m
+        alertname: MyriarchConfigurationsFailed
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 3 collectors refused their configuration and run their last one.
+              runbook: docs/operate/alerts.md#myriarchconfigurationsfailed
+      - {eval_time: 60m, alertname: MyriarchPackageRefused}
+      - eval_time: 95m
+        alertname: MyriarchPackageRefused
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A collector release did not pass its checks. Nothing of it was given to hosts.
+              runbook: docs/operate/alerts.md#myriarchpackagerefused
+      - {eval_time: 60m, alertname: MyriarchAuditUnchained}
+      - eval_time: 95m
+        alertname: MyriarchAuditUnchained
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: New entries of the audit log are not in its chain, so a change of them would not be noticed.
+              runbook: docs/operate/alerts.md#myriarchauditunchained
+      - {eval_time: 60m, alertname: MyriarchMemoryFull}
+      - eval_time: 95m
+        alertname: MyriarchMemoryFull
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: a uses 95% of its heap.
+              runbook: docs/operate/alerts.md#myriarchmemoryfull
+      - {eval_time: 60m, alertname: MyriarchFilesRunOut}
+      - eval_time: 95m
+        alertname: MyriarchFilesRunOut
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: a has 90% of the files and connections that it may have.
+              runbook: docs/operate/alerts.md#myriarchfilesrunout
+      - {eval_time: 300m, alertname: MyriarchChangesStopped}
+      - eval_time: 302m
+        alertname: MyriarchChangesStopped
+        exp_alerts:
+          - exp_labels: {severity: info}
+            exp_annotations:
+              summary: An administrator stopped every change of agents hours ago.
+              runbook: docs/operate/alerts.md#myriarchchangesstopped
