@@ -165,8 +165,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "unix_socket_directories=",
                         "timezone=UTC",
                         "log_timezone=UTC",
-                        "shared_buffers=32MB",
-                        "max_connections=100",
                         "jit=off",
                         // Neither statements nor values of rows get into the log.
                         "log_min_error_statement=panic",
@@ -174,6 +172,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
         if (kind == Kind.EPHEMERAL) {
             settings.addAll(
                     List.of(
+                            "shared_buffers=32MB",
+                            "max_connections=100",
                             "fsync=off",
                             "synchronous_commit=off",
                             "full_page_writes=off",

@@ -202,6 +202,19 @@ final class ClusterUnderTest implements AutoCloseable {
         }
     }
 
+    /**
+     * @param series its name and labels, as the replica writes them
+     */
+    double metric(Replica replica, String series) {
+        return get(replica.metrics().resolve("/metrics"))
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(series + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+                .findFirst()
+                .orElseThrow();
+    }
+
     boolean leads(Replica replica) {
         return get(replica.metrics().resolve("/metrics")).body().contains("myriarch_leader 1\n");
     }

@@ -8,14 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,7 +51,33 @@ final class Scale implements Callable<Integer> {
             names = "--rest",
             paramLabel = "TIME",
             description = "How long it is measured while nothing happens (default: 60s).")
-    private String rest = "60s";
+    private Duration rest = Duration.ofSeconds(60);
+
+    @Option(
+            names = "--limit",
+            paramLabel = "TIME",
+            description =
+                    "When to give up on a fleet, and print what was measured so far (default: 1h).")
+    private Duration limit = Duration.ofHours(1);
+
+    @Option(
+            names = "--replicas",
+            paramLabel = "NUMBER",
+            description =
+                    "At least so many replicas (default: what the limit of open files asks for).")
+    private int replicas = 1;
+
+    @Option(
+            names = "--java",
+            paramLabel = "OPTION",
+            description =
+                    "One more option of Java for the replicas, such as --java=-XX:StartFlightRecording.")
+    private List<String> java = new ArrayList<>();
+
+    @Option(
+            names = "--statements",
+            description = "Also say which statements took longest in each phase.")
+    private boolean statements;
 
     @Option(
             names = "--heap",
@@ -71,6 +98,7 @@ final class Scale implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(Scale::cleanUp));
         CommandLine line = new CommandLine(new Scale());
         line.registerConverter(ScaleEvent.class, ScaleEvent::of);
+        line.registerConverter(Duration.class, Scale::time);
         line.setExecutionExceptionHandler((problem, command, _) -> {
             if (problem instanceof ScaleMachine.TooSmallException) {
                 command.getErr().println("scale: not on this machine: " + problem.getMessage());
@@ -111,25 +139,21 @@ final class Scale implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Duration pause =
-                GoDuration.parse(rest)
-                        .map(GoDuration::toDuration)
-                        .filter(Duration::isPositive)
-                        .orElseThrow(
-                                () -> new IllegalArgumentException("--rest is a time such as 60s"));
+
         int connections = events.contains(ScaleEvent.VERSIONS) ? 2 : 1;
         for (int agents : sizes) {
-            List<Integer> _ = ScaleMachine.here().replicas(agents, connections);
+            List<Integer> _ = ScaleMachine.here().replicas(agents, connections, replicas);
         }
-        for (int agents : sizes) {
-            List<Integer> shares = ScaleMachine.here().replicas(agents, connections);
-            say(agents + " agents, replicas: " + shares.size());
-            report.add(agents, play(shares, pause));
+        try {
+            for (int agents : sizes) {
+                play(agents, ScaleMachine.here().replicas(agents, connections, replicas));
+            }
+        } finally {
+            System.out.print(report.table());
+            Files.createDirectories(json.toAbsolutePath().getParent());
+            Files.writeString(json, Json.write(report.json()) + "\n");
+            say("also in " + json);
         }
-        System.out.print(report.table());
-        Files.createDirectories(json.toAbsolutePath().getParent());
-        Files.writeString(json, Json.write(report.json()) + "\n");
-        say("also in " + json);
         return 0;
     }
 
@@ -137,30 +161,33 @@ final class Scale implements Callable<Integer> {
         System.err.println(line);
     }
 
-    private Map<String, Map<String, Double>> play(List<Integer> shares, Duration pause)
-            throws IOException {
+    private void play(int agents, List<Integer> shares) throws IOException {
+        say(agents + " agents, replicas: " + shares.size());
         Path folder = Files.createTempDirectory("myriarch-scale-");
         FOLDERS.add(folder);
         // PostgreSQL has another user where root runs this.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
-        try (ScaleFleet fleet = new ScaleFleet(folder, shares, heap, events);
-                ScaleMeter meter = fleet.begin(Scale::say)) {
+        List<String> options = Stream.concat(Stream.of("-Xmx" + heap), java.stream()).toList();
+        try (ScaleFleet fleet =
+                new ScaleFleet(
+                        folder, shares, options, events, statements, new ScaleWatch(limit))) {
+            ScaleMeter meter = fleet.begin();
+            report.add(agents, meter.figures());
             meter.measure("all connect", fleet::connect);
             meter.measure("all get a configuration", fleet::awaitConfigured);
-            meter.measure("at rest", () -> sleep(pause));
+            meter.measure("somebody looks at pages", () -> fleet.rest(rest.dividedBy(2)));
+            meter.measureAlone("at rest", () -> fleet.rest(rest));
             for (ScaleEvent event : events) {
                 meter.measure(event.text(), () -> fleet.happens(event));
             }
             meter.week();
-            return meter.figures();
         }
     }
 
-    private static void sleep(Duration pause) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(pause.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private static Duration time(String text) {
+        return GoDuration.parse(text)
+                .map(GoDuration::toDuration)
+                .filter(Duration::isPositive)
+                .orElseThrow(() -> new IllegalArgumentException("give a time such as 60s"));
     }
 }

@@ -15,10 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 
 /** PostgreSQL as a fleet has it: one server or, to lose it, a primary and its standby. */
 final class ScaleDatabase implements AutoCloseable {
@@ -38,6 +41,27 @@ final class ScaleDatabase implements AutoCloseable {
             FROM agent_events CROSS JOIN generate_series(1, 6) AS day
             """;
 
+    /** As docs/operate/sizing.md recommends it, and with counters for statements. */
+    private static String settings(int agents, boolean statements) {
+        return """
+        shared_buffers = %dMB
+        max_wal_size = 4GB
+        max_connections = 300
+        shared_preload_libraries = pg_stat_statements
+        pg_stat_statements.track = %s
+        """
+                .formatted(Math.max(128, agents / 50), statements ? "top" : "none");
+    }
+
+    private static final String STATEMENTS =
+            """
+            SELECT format('%s ms, %s calls, %s rows, %s buffers, %s kB of log: %s',
+              round(total_exec_time), calls, rows, shared_blks_hit + shared_blks_read,
+              round(wal_bytes / 1024),
+              regexp_replace(regexp_replace(query, '\\s+', ' ', 'g'), '^(.{90}).+(.{90})$', '\\1 … \\2')) AS line
+            FROM pg_stat_statements ORDER BY total_exec_time DESC LIMIT 15
+            """;
+
     private final Path folder;
     private final EmbeddedPostgres primary;
     private final List<EmbeddedPostgres> open = new ArrayList<>();
@@ -47,18 +71,22 @@ final class ScaleDatabase implements AutoCloseable {
     private ProcessHandle server;
     private Optional<DatabaseUrl> standby = Optional.empty();
 
-    private ScaleDatabase(Path folder) {
+    /**
+     * @param statements whether it counts what each statement takes
+     */
+    ScaleDatabase(Path folder, int agents, boolean statements) {
         this.folder = folder;
+        // The first start makes the files; memory and libraries take another one.
+        EmbeddedPostgres.persistent(folder.resolve("primary"), System.getenv(), 0).close();
+        write(folder.resolve("primary/data/postgresql.auto.conf"), settings(agents, statements));
+
         primary = EmbeddedPostgres.persistent(folder.resolve("primary"), System.getenv(), 0);
         open.add(primary);
         url = primary.database(NAME);
         database = new PooledDatabase(url, PATIENT);
+        database.update("CREATE EXTENSION pg_stat_statements", Jdbc.Binder.NONE);
         server = server();
         count();
-    }
-
-    static ScaleDatabase start(Path folder) {
-        return new ScaleDatabase(folder);
     }
 
     /** The process that the others belong to. */
@@ -111,6 +139,53 @@ final class ScaleDatabase implements AutoCloseable {
         return number(
                 "SELECT sum(xact_commit)::bigint AS number FROM pg_stat_database WHERE datname ="
                         + " current_database()");
+    }
+
+    /** Of tables, whether by an index or one after the other. */
+    long rowsRead() {
+        return number(
+                "SELECT sum(seq_tup_read + COALESCE(idx_tup_fetch, 0))::bigint AS number FROM pg_stat_user_tables");
+    }
+
+    long logBytes() {
+        return number("SELECT (pg_current_wal_lsn() - '0/0')::bigint AS number");
+    }
+
+    long onlineSince(Instant moment) {
+        return database.one(
+                        "SELECT count(*) AS number FROM agents WHERE online AND connected_at >= ?",
+                        parameters -> parameters.instant(moment),
+                        row -> row.bigint("number"))
+                .orElseThrow();
+    }
+
+    /** How many collectors are in each state, such as {@code ok}. */
+    Map<String, Long> states() {
+        return database
+                .list(
+                        "SELECT state, sum(agents)::bigint AS number FROM agent_counts WHERE kind = 'collector' GROUP BY state HAVING sum(agents) <> 0",
+                        Jdbc.Binder.NONE,
+                        row -> Map.entry(row.text("state"), row.bigint("number")))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    List<String> openRollouts() {
+        return database.list(
+                "SELECT concat_ws(' ', status, 'in wave', current_wave, NULLIF(status_reason, '')) AS line FROM rollouts WHERE status NOT IN ('completed', 'superseded')",
+                Jdbc.Binder.NONE,
+                row -> row.text("line"));
+    }
+
+    long failedTargets() {
+        return number("SELECT count(*) AS number FROM rollout_targets WHERE status = 'failed'");
+    }
+
+    /** Those that took longest since the last time; none unless they are counted. */
+    List<String> takeStatements() {
+        List<String> lines = database.list(STATEMENTS, Jdbc.Binder.NONE, row -> row.text("line"));
+        long _ = number("SELECT count(*) AS number FROM pg_stat_statements_reset()");
+        return lines;
     }
 
     long bytes() {
@@ -197,7 +272,9 @@ final class ScaleDatabase implements AutoCloseable {
 
     /** The machine of the primary is lost, and somebody promotes the standby. */
     void failOver() {
+        List<ProcessHandle> sessions = server.descendants().toList();
         server.destroyForcibly();
+        sessions.forEach(ProcessHandle::destroyForcibly);
         database.close();
         url = standby.orElseThrow().withDatabase(NAME);
         database = new PooledDatabase(url, PATIENT);

@@ -13,30 +13,31 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A database, replicas on addresses of their own, and a simulator for each. */
 final class ScaleFleet implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(20);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+
     private static final String VERSION = "0.162.0";
     private static final String PLATFORM = "linux/amd64";
 
-    /** Connections that the local PostgreSQL has for all replicas. */
-    private static final int SESSIONS = 90;
-
-    /** The sessions of a replica besides its pool: for events, and to lead. */
-    private static final int DEDICATED = 3;
+    /** As in scripts/package-server. */
+    private static final List<String> SHIPPED =
+            List.of(
+                    "-XX:+UseG1GC",
+                    "-XX:+UseCompactObjectHeaders",
+                    "-XX:-UsePerfData",
+                    "--enable-native-access=ALL-UNNAMED");
 
     private static final String PROFILE =
             """
@@ -59,26 +60,29 @@ final class ScaleFleet implements AutoCloseable {
     private final Map<String, String> settings;
     private final List<Replica> replicas = new ArrayList<>();
     private final List<ScaleSimulator> simulators = new ArrayList<>();
+    private final ScaleWatch watch;
     private int changes;
 
     /**
      * @param shares agents of each replica
-     * @param heap of each replica, as {@code -Xmx} takes it
+     * @param java options of each replica, besides those that are shipped
      * @param events that the fleet must be able to have
+     * @param statements whether the database counts what each takes
      */
-    ScaleFleet(Path folder, List<Integer> shares, String heap, Set<ScaleEvent> events) {
+    ScaleFleet(
+            Path folder,
+            List<Integer> shares,
+            List<String> java,
+            Set<ScaleEvent> events,
+            boolean statements,
+            ScaleWatch watch) {
+        this.watch = watch;
         this.folder = folder;
         this.shares = shares;
         this.updaters = events.contains(ScaleEvent.VERSIONS);
-        database = ScaleDatabase.start(folder.resolve("postgres"));
+        database = new ScaleDatabase(folder.resolve("postgres"), connections(), statements);
         cluster = new ClusterUnderTest(own(folder.resolve("cluster")), database.url(), "30s");
-        cluster.runWith(
-                List.of(
-                        "-XX:+UseG1GC",
-                        "-Xmx" + heap,
-                        "-XX:+UseCompactObjectHeaders",
-                        "-XX:-UsePerfData",
-                        "--enable-native-access=ALL-UNNAMED"));
+        cluster.runWith(Stream.concat(SHIPPED.stream(), java.stream()).toList());
         cluster.policy(WAVES);
         addresses =
                 IntStream.range(0, shares.size())
@@ -89,11 +93,11 @@ final class ScaleFleet implements AutoCloseable {
     }
 
     /** Starts the replicas. */
-    ScaleMeter begin(Consumer<String> progress) {
+    ScaleMeter begin() {
         for (String address : addresses) {
             start("replica-" + (replicas.size() + 1), address);
         }
-        return new ScaleMeter(this, progress);
+        return new ScaleMeter(this, watch);
     }
 
     private static Path own(Path folder) {
@@ -118,8 +122,7 @@ final class ScaleFleet implements AutoCloseable {
         all.put("MYRIARCH_HA_HEARTBEAT_INTERVAL", "10s");
         all.put("MYRIARCH_HA_REPLICA_TIMEOUT", "30s");
         all.put("MYRIARCH_DATABASE_STATEMENT_TIMEOUT", "15s");
-        int sessions = SESSIONS / shares.size() - DEDICATED;
-        all.put("MYRIARCH_DATABASE_MAX_CONNS", Integer.toString(Math.min(20, sessions)));
+
         all.put("MYRIARCH_OPAMP_CONNECT_RATE_PER_IP", "100000");
         int most = shares.getLast() * (updaters ? 2 : 1);
         all.put("MYRIARCH_OPAMP_MAX_CONNECTIONS_PER_REPLICA", Integer.toString(most + 100));
@@ -164,6 +167,28 @@ final class ScaleFleet implements AutoCloseable {
         return replicas.getFirst();
     }
 
+    List<Replica> replicas() {
+        return List.copyOf(replicas);
+    }
+
+    /** What the largest heap has taken from the system, in bytes. */
+    double heap() {
+        return replicas.stream()
+                .mapToDouble(each ->
+                        cluster.metric(each, "myriarch_jvm_memory_committed_bytes{area=\"heap\"}"))
+                .max()
+                .orElseThrow();
+    }
+
+    String standing() {
+        return "%d connected, %d attempts refused; collectors %s, rollouts %s"
+                .formatted(
+                        total("connected"),
+                        total("connectFailures"),
+                        database.states(),
+                        database.openRollouts());
+    }
+
     ScaleDatabase database() {
         return database;
     }
@@ -205,7 +230,7 @@ final class ScaleFleet implements AutoCloseable {
         awaitOnline();
     }
 
-    void awaitOnline() {
+    private void awaitOnline() {
         await("all agents are connected", () -> total("connected") == agents());
         await("the server counts all agents as online", () -> online() == connections());
     }
@@ -213,20 +238,38 @@ final class ScaleFleet implements AutoCloseable {
     /** Until the first configuration has come to everybody. */
     void awaitConfigured() {
         await("every agent has a configuration", () -> total("configsApplied") >= agents());
+        awaitSettled();
     }
 
-    /** Looks a few times a second, so that the questions do not show in what is measured. */
-    private static void await(String what, BooleanSupplier condition) {
-        Await.until(
-                what,
-                LIMIT,
-                () -> {
-                    if (condition.getAsBoolean()) {
-                        return true;
-                    }
-                    LockSupport.parkNanos(PAUSE.toNanos());
-                    return false;
-                });
+    /** Nothing is lost and nothing is stuck. */
+    private void awaitSettled() {
+        await(
+                "every collector is well and every rollout over",
+                () ->
+                        database.states().equals(Map.of("ok", (long) agents()))
+                                && database.openRollouts().isEmpty());
+        long failed = database.failedTargets();
+        if (failed > 0) {
+            throw new AssertionError(
+                    failed + " agents failed in rollouts, and none of them had a fault");
+        }
+    }
+
+    /** Rows say "online" for a while after their connections ended, so these must be new ones. */
+    private void awaitBack(Instant since, int connections) {
+        await(
+                "everybody is back",
+                () -> total("connected") == agents() && database.onlineSince(since) >= connections);
+        awaitOnline();
+    }
+
+    void rest(Duration time) {
+        Duration end = watch.elapsed().plus(time);
+        await("the rest is over", () -> watch.elapsed().compareTo(end) >= 0);
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        watch.until(what, this, condition);
     }
 
     private long online() {
@@ -242,8 +285,9 @@ final class ScaleFleet implements AutoCloseable {
         switch (event) {
             case CHANGE -> change();
             case RECONNECT -> {
+                Instant now = Instant.now();
                 simulators.forEach(ScaleSimulator::storm);
-                awaitOnline();
+                awaitBack(now, connections());
             }
             case REPLICA_DIES -> replaceLeader();
             case FAILOVER -> {
@@ -252,24 +296,30 @@ final class ScaleFleet implements AutoCloseable {
             }
             case VERSIONS -> versions();
         }
+        awaitSettled();
     }
 
     private void change() {
         long expected = total("configsApplied") + agents();
         changes++;
         cluster.change(changes + 1 + "s");
+        Duration begin = watch.elapsed();
         await("every agent has the change", () -> total("configsApplied") >= expected);
+        watch.say(
+                "every agent runs the change after %d s"
+                        .formatted(watch.elapsed().minus(begin).toSeconds()));
     }
 
     private void replaceLeader() {
         Replica leader = cluster.awaitLeader(replicas.toArray(Replica[]::new));
         int place = replicas.indexOf(leader);
+        Instant now = Instant.now();
         leader.process().close();
         replicas.remove(leader);
         start(leader.id() + "-next", addresses.get(place));
         // The order of the addresses.
         replicas.add(place, replicas.removeLast());
-        awaitOnline();
+        awaitBack(now, shares.get(place) * (updaters ? 2 : 1));
     }
 
     private void versions() {

@@ -83,16 +83,17 @@ record ScaleMachine(long openFiles, long ports, long megabytes) {
      * How many agents each replica gets.
      *
      * @param connections that an agent has, with its updater
+     * @param least replicas, also where fewer would do
      * @throws TooSmallException when there is no room for so many
      */
-    List<Integer> replicas(int agents, int connections) {
+    List<Integer> replicas(int agents, int connections, int least) {
         long most = Math.min(openFiles - OTHER_FILES, ports) / connections;
         if (most < 1) {
             throw new TooSmallException(
                     "a process may open %d files only; run \"ulimit -Hn 20000\" as root before"
                             .formatted(openFiles));
         }
-        int replicas = Math.toIntExact((agents + most - 1) / most);
+        int replicas = Math.max(least, Math.toIntExact((agents + most - 1) / most));
         long needed = megabytes(agents, connections, replicas);
         if (needed > megabytes) {
             throw new TooSmallException(

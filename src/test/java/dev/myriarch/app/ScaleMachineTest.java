@@ -11,19 +11,20 @@ class ScaleMachineTest {
 
     @Test
     void agentsAreSharedByAsManyReplicasAsTheOpenFilesAskFor() {
-        assertThat(MACHINE.replicas(18_000, 1)).containsExactly(18_000);
-        assertThat(MACHINE.replicas(18_001, 1)).containsExactly(9_000, 9_001);
-        assertThat(MACHINE.replicas(100_000, 1)).hasSize(6).allMatch(share -> share <= 18_000);
-        assertThat(MACHINE.replicas(10_000, 2)).containsExactly(5_000, 5_000);
+        assertThat(MACHINE.replicas(18_000, 1, 1)).containsExactly(18_000);
+        assertThat(MACHINE.replicas(18_001, 1, 1)).containsExactly(9_000, 9_001);
+        assertThat(MACHINE.replicas(100_000, 1, 1)).hasSize(6).allMatch(share -> share <= 18_000);
+        assertThat(MACHINE.replicas(10_000, 2, 1)).containsExactly(5_000, 5_000);
+        assertThat(MACHINE.replicas(300, 1, 3)).containsExactly(100, 100, 100);
     }
 
     @Test
     void aMachineThatIsTooSmallSaysWhatItLacks() {
-        assertThatThrownBy(() -> MACHINE.replicas(200_000, 1))
+        assertThatThrownBy(() -> MACHINE.replicas(200_000, 1, 1))
                 .isInstanceOf(TooSmallException.class)
                 .hasMessageContaining("200,000 agents")
                 .hasMessageContaining("24,000 are free");
-        assertThatThrownBy(() -> new ScaleMachine(1024, 28_000, 24_000).replicas(10, 1))
+        assertThatThrownBy(() -> new ScaleMachine(1024, 28_000, 24_000).replicas(10, 1, 1))
                 .isInstanceOf(TooSmallException.class)
                 .hasMessageContaining("ulimit -Hn");
     }

@@ -1,16 +1,16 @@
 package dev.myriarch.app;
 
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Takes the figures of a fleet, phase by phase. */
-final class ScaleMeter implements AutoCloseable {
+final class ScaleMeter {
     private final ScaleFleet fleet;
-    private final Consumer<String> progress;
-    private final ScaleProbe probe;
+    private final ScaleWatch watch;
     private final Map<String, Map<String, Double>> figures = new LinkedHashMap<>();
     private final Moment start;
 
@@ -26,15 +26,13 @@ final class ScaleMeter implements AutoCloseable {
             ScaleUsage database,
             ScaleUsage players,
             long commits,
+            long rowsRead,
+            long logBytes,
             long notifications) {}
 
-    /**
-     * @param progress is told how it goes on
-     */
-    ScaleMeter(ScaleFleet fleet, Consumer<String> progress) {
+    ScaleMeter(ScaleFleet fleet, ScaleWatch watch) {
         this.fleet = fleet;
-        this.progress = progress;
-        this.probe = new ScaleProbe(fleet.replica().url());
+        this.watch = watch;
         this.start = now();
     }
 
@@ -48,15 +46,43 @@ final class ScaleMeter implements AutoCloseable {
                 ScaleUsage.of(List.of(fleet.database().process())),
                 ScaleUsage.of(fleet.players()),
                 fleet.database().commits(),
+                fleet.database().rowsRead(),
+                fleet.database().logBytes(),
                 fleet.database().notifications());
     }
 
-    /** Measures from the beginning of {@code phase} to its end. */
+    /** Measures from the beginning of {@code phase} to its end, while somebody looks at pages. */
     void measure(String name, Runnable phase) {
+        try (ScaleProbe probe = new ScaleProbe(fleet.replica().url())) {
+            measure(name, phase, probe::figures);
+        }
+    }
+
+    /** The same while nobody does. */
+    void measureAlone(String name, Runnable phase) {
+        measure(name, phase, Map::of);
+    }
+
+    private void measure(String name, Runnable phase, Supplier<Map<String, Double>> pages) {
         Moment before = now();
-        Map<String, Double> _ = probe.take();
         double _ = fleet.slowestAnswers();
-        phase.run();
+        try {
+            phase.run();
+        } catch (AssertionError failed) {
+            note(name + " (not finished)", since(before, pages.get()));
+            throw failed;
+        }
+        note(name, since(before, pages.get()));
+    }
+
+    private void note(String phase, Map<String, Double> all) {
+        figures.put(phase, all);
+        watch.say(phase + ":");
+        all.forEach((name, value) -> watch.say("  " + name + ": " + ScaleReport.number(value)));
+        fleet.database().takeStatements().forEach(line -> watch.say("  " + line));
+    }
+
+    private Map<String, Double> since(Moment before, Map<String, Double> pages) {
         Moment after = now();
         double seconds = (after.nanos() - before.nanos()) / 1e9;
         double agents = fleet.connections();
@@ -67,21 +93,38 @@ final class ScaleMeter implements AutoCloseable {
             all.put("cores of the replicas", cores(before.servers(), after.servers(), seconds));
             all.put("cores of PostgreSQL", cores(before.database(), after.database(), seconds));
             all.put("commits a second", (after.commits() - before.commits()) / seconds);
+            all.put(
+                    "ms of CPU of the replicas for an agent",
+                    1000 * (after.servers().cpuSeconds() - before.servers().cpuSeconds()) / agents);
+            all.put(
+                    "ms of CPU of PostgreSQL for an agent",
+                    1000
+                            * (after.database().cpuSeconds() - before.database().cpuSeconds())
+                            / agents);
+            all.put("rows read for an agent", (after.rowsRead() - before.rowsRead()) / agents);
+            all.put(
+                    "kB of write-ahead log for an agent",
+                    (after.logBytes() - before.logBytes()) / 1024.0 / agents);
         }
         all.put("cores of the simulators", cores(before.players(), after.players(), seconds));
         all.put(
                 "kB of the replicas for an agent",
                 (after.servers().kilobytes() - start.servers().kilobytes()) / agents);
         all.put("MB of the replicas", after.servers().kilobytes() / 1024.0);
+        if (fleet.servers().stream().allMatch(ProcessHandle::isAlive)) {
+            all.put("MB of the largest heap", fleet.heap() / (1 << 20));
+        }
         all.put("MB of PostgreSQL", after.database().kilobytes() / 1024.0);
         all.put("MB of the simulators", after.players().kilobytes() / 1024.0);
         all.put(
                 "notifications a second",
                 (after.notifications() - before.notifications()) / seconds);
         all.put("answers to agents, p99 in ms of the worst second", fleet.slowestAnswers());
-        all.putAll(probe.take());
-        figures.put(name, all);
-        progress.accept("%s: %d s".formatted(name, Math.round(seconds)));
+        all.putAll(pages);
+        all.put(
+                "load of the machine",
+                ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        return all;
     }
 
     private static double cores(ScaleUsage before, ScaleUsage after, double seconds) {
@@ -92,18 +135,13 @@ final class ScaleMeter implements AutoCloseable {
     void week() {
         Map<String, Double> sizes = new LinkedHashMap<>();
         sizes.put("MB after all this", fleet.database().bytes() / 1e6);
+        note("database", sizes);
         fleet.database().writeWeek();
         sizes.put("MB after a week of such days", fleet.database().bytes() / 1e6);
-        figures.put("database", sizes);
     }
 
-    /** By phase and by what was measured. */
+    /** By phase and by what was measured; grows with each phase. */
     Map<String, Map<String, Double>> figures() {
         return figures;
-    }
-
-    @Override
-    public void close() {
-        probe.close();
     }
 }

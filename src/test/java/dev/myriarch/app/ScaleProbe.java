@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -28,7 +29,7 @@ final class ScaleProbe implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
     private final URI server;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<String, List<Double>> times = new LinkedHashMap<>();
+    private final Map<String, List<Double>> times = new TreeMap<>();
     private final Thread thread;
     private int failures;
 
@@ -75,20 +76,20 @@ final class ScaleProbe implements AutoCloseable {
         }
     }
 
-    /** The 99th percentile of each page since the last time, in milliseconds, and the failures. */
-    Map<String, Double> take() {
+    /** Median and 99th percentile of each page, in milliseconds, and the failures. */
+    Map<String, Double> figures() {
         Map<String, Double> slowest = new LinkedHashMap<>();
         lock.lock();
         try {
             times.forEach((page, all) -> {
                 List<Double> sorted = all.stream().sorted().toList();
+                slowest.put(page + ", median in ms", sorted.get(sorted.size() / 2));
                 slowest.put(
                         page + ", p99 in ms",
                         sorted.get((int) Math.ceil(sorted.size() * 0.99) - 1));
             });
             slowest.put("requests that failed", (double) failures);
-            times.clear();
-            failures = 0;
+
         } finally {
             lock.unlock();
         }

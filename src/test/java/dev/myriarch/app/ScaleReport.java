@@ -45,9 +45,11 @@ final class ScaleReport {
     }
 
     private static String cell(Map<String, Double> figures, String name) {
-        return Optional.ofNullable(figures.get(name))
-                .map(value -> String.format(Locale.ROOT, value < 100 ? "%.2f" : "%,.0f", value))
-                .orElse("");
+        return Optional.ofNullable(figures.get(name)).map(ScaleReport::number).orElse("");
+    }
+
+    static String number(double value) {
+        return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%,.0f", value);
     }
 
     /** By size, phase and name. */

@@ -34,6 +34,7 @@ final class ScaleSimulator implements AutoCloseable {
                 ClusterUnderTest.launch(
                         List.of(
                                 "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseCompactObjectHeaders",
                                 "-Xmx%dm".formatted(200 + agents * (updaters ? 2 : 1) / 10),
                                 "--enable-native-access=ALL-UNNAMED"),

@@ -1,0 +1,80 @@
+package dev.myriarch.app;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Waits for a fleet, says now and then how far it is, and gives up when the time is over. */
+final class ScaleWatch {
+    /** So that the questions do not show in what is measured. */
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    private static final Duration TELL_EVERY = Duration.ofSeconds(20);
+    private static final int WARNINGS = 3;
+    private static final int WIDTH = 400;
+
+    private final long begin = System.nanoTime();
+    private final Duration limit;
+    private final Map<String, Integer> linesRead = new HashMap<>();
+    private Duration told = Duration.ZERO;
+
+    /**
+     * @param limit for all that is waited for together
+     */
+    ScaleWatch(Duration limit) {
+        this.limit = limit;
+    }
+
+    Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - begin);
+    }
+
+    void say(String line) {
+        System.err.printf(Locale.ROOT, "%4d s  %s%n", elapsed().toSeconds(), line);
+    }
+
+    void until(String what, ScaleFleet fleet, BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            fleet.replicas().forEach(ScaleWatch::requireAlive);
+            if (elapsed().compareTo(limit) > 0) {
+                throw new AssertionError(
+                        "--limit is over before %s: %s".formatted(what, fleet.standing()));
+            }
+            if (elapsed().minus(told).compareTo(TELL_EVERY) > 0) {
+                told = elapsed();
+                say(fleet.standing());
+                fleet.replicas().forEach(this::tellWarnings);
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private static void requireAlive(ClusterUnderTest.Replica replica) {
+        if (!replica.process().process().isAlive()) {
+            List<String> log = replica.process().errors();
+            throw new AssertionError(
+                    "%s ended: %s"
+                            .formatted(
+                                    replica.id(),
+                                    log.subList(Math.max(0, log.size() - WARNINGS), log.size())));
+        }
+    }
+
+    private void tellWarnings(ClusterUnderTest.Replica replica) {
+        List<String> log = replica.process().errors();
+        log.stream()
+                .skip(linesRead.getOrDefault(replica.id(), 0))
+                .filter(line -> line.contains("WARN") || line.contains("ERROR"))
+                .limit(WARNINGS)
+                .forEach(line ->
+                        say(
+                                replica.id()
+                                        + ": "
+                                        + line.substring(0, Math.min(WIDTH, line.length()))));
+        linesRead.put(replica.id(), log.size());
+    }
+}
