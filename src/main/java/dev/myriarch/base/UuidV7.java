@@ -3,6 +3,7 @@ package dev.myriarch.base;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
 /** UUIDs of version 7: milliseconds since 1970, then 74 random bits (RFC 9562 section 5.7). */
@@ -13,6 +14,11 @@ public final class UuidV7 {
 
     public static UUID create(Instant now) {
         return create(now, SECURE);
+    }
+
+    /** For a name that may be guessed. The secure source has one lock, at which a crowd queues. */
+    public static UUID guessable(Instant now) {
+        return create(now, ThreadLocalRandom.current());
     }
 
     /** With random bits of which the caller knows where they come from. */

@@ -89,6 +89,7 @@ final class ConnectionLoop implements Runnable {
             try {
                 Optional<RequestHead> head = nextHead(count == 0);
                 if (head.isEmpty()) {
+                    connection.sendGathered();
                     return;
                 }
                 runtime.counters().requests.increment();
@@ -155,6 +156,10 @@ final class ConnectionLoop implements Runnable {
     }
 
     private Next handle(RequestHead head) throws IOException {
+        if (!head.method().equals("GET")) {
+            // It may take long, and the answers before it are done.
+            connection.sendGathered();
+        }
         if (head.hasBody()) {
             input.readFrom(new BodyBudget(connection, runtime.limits().body()));
         }
@@ -169,11 +174,13 @@ final class ConnectionLoop implements Runnable {
                 new ServerExchange(head, context, connection, input, runtime, held);
         runHandler(exchange, context);
         if (exchange.upgrade().isPresent()) {
+            connection.sendGathered();
             handOver(exchange.upgrade().get());
             return Next.UPGRADED;
         }
         exchange.close();
         if (!exchange.output().complete()) {
+            connection.sendGathered();
             connection.abort();
             return Next.GONE;
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One accepted connection: its bytes and its deadlines. The owning thread reads and writes; the
@@ -18,6 +19,8 @@ final class HttpConnection implements ByteSource {
     private static final int WRITE_SLICE = 64 << 10;
     private static final Duration GOODBYE = Duration.ofSeconds(2);
 
+    private static final int GATHERED_BYTES = 8 << 10;
+
     private final Transport transport;
     private final StopSignal stopSignal = new StopSignal();
     private volatile long readDeadline;
@@ -31,6 +34,13 @@ final class HttpConnection implements ByteSource {
     private volatile boolean known;
     private volatile boolean waiting;
     private volatile long since = System.nanoTime();
+
+    /**
+     * Whole answers that wait for the next one, and how long they may take. Of the owning thread.
+     */
+    private @Nullable ByteBuffer gathered;
+
+    private Duration gatheredLimit = Duration.ZERO;
 
     HttpConnection(Transport transport) {
         this.transport = transport;
@@ -126,6 +136,7 @@ final class HttpConnection implements ByteSource {
 
     /** Tells the peer that nothing more comes. */
     void shutdownOutput() throws IOException {
+        sendGathered();
         writeDeadline(GOODBYE);
         transport.shutdownOutput();
         writeDeadline(Duration.ZERO);
@@ -156,6 +167,7 @@ final class HttpConnection implements ByteSource {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
+        sendGathered();
         waiting = true;
         try {
             int count = transport.read(target, offset, length);
@@ -168,8 +180,37 @@ final class HttpConnection implements ByteSource {
         }
     }
 
+    /**
+     * Writes the end of an answer.
+     *
+     * @param more whether the next request is here already: then a small answer goes out with the
+     *     next one, or before anything else is read or written
+     */
+    void endAnswer(byte[] source, int length, Duration limit, boolean more) throws IOException {
+        ByteBuffer buffer =
+                gathered == null && more ? ByteBuffer.allocate(GATHERED_BYTES) : gathered;
+        if (buffer == null || length > buffer.remaining()) {
+            write(source, 0, length, limit);
+            return;
+        }
+        gathered = buffer.put(source, 0, length);
+        gatheredLimit = limit;
+        if (!more) {
+            sendGathered();
+        }
+    }
+
+    void sendGathered() throws IOException {
+        ByteBuffer buffer = gathered;
+        if (buffer != null) {
+            gathered = null;
+            write(buffer.array(), buffer.arrayOffset(), buffer.position(), gatheredLimit);
+        }
+    }
+
     /** Writes in slices, each within {@code sliceLimit}. */
     void write(byte[] source, int offset, int length, Duration sliceLimit) throws IOException {
+        sendGathered();
         int end = offset + length;
         for (int at = offset; at < end; at += WRITE_SLICE) {
             writeDeadline(sliceLimit);

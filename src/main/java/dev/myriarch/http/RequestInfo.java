@@ -25,7 +25,7 @@ public record RequestInfo(String requestId, ClientAddress.Client client) {
         String requestId =
                 Span.current()
                         .map(Span.Context::traceText)
-                        .orElseGet(() -> UuidV7.create(clock.instant()).toString());
+                        .orElseGet(() -> UuidV7.guessable(clock.instant()).toString());
         RequestInfo info = new RequestInfo(requestId, clients.resolve(exchange));
         exchange.setAttribute(ATTRIBUTE, info);
         exchange.getResponseHeaders().set("X-Request-Id", requestId);

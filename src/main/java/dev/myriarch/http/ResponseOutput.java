@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /**
  * Body of an answer. The head waits in the buffer for the first bytes of the body, so that a small
@@ -31,6 +32,7 @@ final class ResponseOutput extends OutputStream {
 
     private final HttpConnection connection;
     private final Duration writeTimeout;
+    private final BooleanSupplier nextIsHere;
     private Mode mode = Mode.WAITING;
     private byte[] buffer = new byte[0];
     private int headEnd;
@@ -39,7 +41,11 @@ final class ResponseOutput extends OutputStream {
     private long bodyBytes;
     private boolean closed;
 
-    ResponseOutput(HttpConnection connection, Duration writeTimeout) {
+    /**
+     * @param nextIsHere whether the peer has sent another request without waiting for this answer
+     */
+    ResponseOutput(HttpConnection connection, Duration writeTimeout, BooleanSupplier nextIsHere) {
+        this.nextIsHere = nextIsHere;
         this.connection = connection;
         this.writeTimeout = writeTimeout;
     }
@@ -130,7 +136,7 @@ final class ResponseOutput extends OutputStream {
         if (mode == Mode.CHUNKED) {
             finishChunks();
         } else {
-            emit();
+            connection.endAnswer(buffer, count, writeTimeout, nextIsHere.getAsBoolean());
         }
         buffer = new byte[0];
     }

@@ -52,7 +52,11 @@ final class ServerExchange extends HttpExchange {
         this.connection = connection;
         this.runtime = runtime;
         this.memory = memory;
-        output = new ResponseOutput(connection, runtime.limits().connections().writeTimeout());
+        output =
+                new ResponseOutput(
+                        connection,
+                        runtime.limits().connections().writeTimeout(),
+                        () -> !head.hasBody() && input.buffered() > 0);
         requestBody =
                 RequestBody.of(head.framing(), input, runtime.limits().body(), this::sendContinue);
         inputStream = requestBody;

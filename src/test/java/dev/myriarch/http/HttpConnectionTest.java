@@ -7,11 +7,14 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HttpConnectionTest {
     /** Delivers what is queued although it was woken, as Linux does after SHUT_RD. */
     private static final class QueueingTransport implements Transport {
+        private final List<String> writes = new ArrayList<>();
         private boolean woken;
         private boolean killed;
 
@@ -23,7 +26,9 @@ class HttpConnectionTest {
         }
 
         @Override
-        public void write(byte[] source, int offset, int length) {}
+        public void write(byte[] source, int offset, int length) {
+            writes.add(new String(source, offset, length, StandardCharsets.US_ASCII));
+        }
 
         @Override
         public void join(EventLoop loop, LoopGuest guest) {}
@@ -101,6 +106,19 @@ class HttpConnectionTest {
         assertThat(connection.read(target, 0, 10)).isEqualTo(-1);
         connection.readDeadline(Duration.ZERO);
         assertThat(connection.expired()).isTrue();
+    }
+
+    @Test
+    void answersToPipelinedRequestsAreOneWriteAndNoneWaitsForThePeer() throws IOException {
+        Duration limit = Duration.ofSeconds(1);
+        connection.endAnswer(new byte[] {'a'}, 1, limit, true);
+        connection.endAnswer(new byte[] {'b'}, 1, limit, false);
+        connection.endAnswer(new byte[] {'c'}, 1, limit, true);
+        connection.write(new byte[] {'d'}, 0, 1, limit);
+        connection.endAnswer(new byte[] {'e'}, 1, limit, true);
+        int _ = connection.read(new byte[10], 0, 10);
+
+        assertThat(transport.writes).containsExactly("ab", "c", "d", "e");
     }
 
     @Test

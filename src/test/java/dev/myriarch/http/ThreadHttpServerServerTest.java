@@ -66,6 +66,21 @@ class ThreadHttpServerServerTest {
     }
 
     @Test
+    void gatheredAnswersComeBeforeHalfARequestAndBeforeAnError() throws IOException {
+        try (TestServer server =
+                        TestServer.start(HttpLimits.defaults(), ThreadHttpServerServerTest::echo);
+                RawClient client = server.raw()) {
+            client.send(GET.repeat(200) + GET.substring(0, 5));
+            for (int i = 0; i < 200; i++) {
+                assertThat(client.read().status()).isEqualTo(200);
+            }
+            client.send(GET.substring(5) + "nonsense\r\n\r\n");
+            assertThat(client.read().status()).isEqualTo(200);
+            assertThat(client.read().status()).isEqualTo(400);
+        }
+    }
+
+    @Test
     void aParseErrorIsAnsweredAndEndsTheConnection() throws IOException {
         try (TestServer server =
                         TestServer.start(HttpLimits.defaults(), ThreadHttpServerServerTest::echo);
