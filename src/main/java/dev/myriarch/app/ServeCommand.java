@@ -48,6 +48,13 @@ final class ServeCommand implements Callable<Integer> {
         LogSetup.apply(settings.telemetry());
         SettingWarnings.of(settings, ConfigFiles.secrets(file), true)
                 .forEach(warning -> LOG.log(Level.WARNING, warning.toString()));
+        int room = ConnectionPlaces.of(settings).agents();
+        if (room < settings.opamp().admission().maxConnectionsPerReplica()) {
+            LOG.log(
+                    Level.WARNING,
+                    "opamp.maxConnectionsPerReplica: the limit of open files leaves room for {0,number,#} agents only: raise ulimit -n (systemd: LimitNOFILE)",
+                    room);
+        }
         return StopSignal.run(
                 settings.server().shutdownTimeout(),
                 _ -> {

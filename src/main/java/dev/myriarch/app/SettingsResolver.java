@@ -53,9 +53,6 @@ final class SettingsResolver {
     /** Forges refuse those who ask each second, as a development server looks at its folder. */
     private static final Duration LEAST_BETWEEN_CALLS = Duration.ofSeconds(10);
 
-    /** Besides those of agents: browsers, polls, probes, and agents that are told to wait. */
-    private static final int CONNECTIONS_OF_OTHERS = 2000;
-
     /** With TLS one takes up to 50 KiB, and all together should not take more than a fifth. */
     private static final long HEAP_PER_GUEST = 250 << 10;
 
@@ -66,9 +63,11 @@ final class SettingsResolver {
 
     private final Config config;
     private final PeerMemory memory;
+    private final ConnectionPlaces places;
 
     SettingsResolver(Config config) {
         this.config = config;
+        places = ConnectionPlaces.of(config);
         memory =
                 PeerMemory.ofHeap(
                         Runtime.getRuntime().maxMemory(),
@@ -267,7 +266,7 @@ final class SettingsResolver {
         return new OpampSettings(
                 replica,
                 new OpampSettings.Limits(
-                        admission.maxConnectionsPerReplica(),
+                        places.agents(),
                         admission.connectRateLimit(),
                         admission.connectRatePerIp(),
                         admission.maxConnectionsPerToken(),
@@ -372,11 +371,9 @@ final class SettingsResolver {
                         TlsSettings.HANDSHAKE_LIMIT));
     }
 
-    private static int guests() {
-        return Math.clamp(
-                Runtime.getRuntime().maxMemory() / HEAP_PER_GUEST,
-                LEAST_GUESTS,
-                CONNECTIONS_OF_OTHERS);
+    private int guests() {
+        long byHeap = Math.max(LEAST_GUESTS, Runtime.getRuntime().maxMemory() / HEAP_PER_GUEST);
+        return (int) Math.min(byHeap, places.others());
     }
 
     /** Limits of the listener; what has no setting keeps its default. */
@@ -393,8 +390,7 @@ final class SettingsResolver {
                                 http.headerReadTimeout()))
                 .withConnections(
                         new HttpLimits.Connections(
-                                config.opamp().admission().maxConnectionsPerReplica()
-                                        + CONNECTIONS_OF_OTHERS,
+                                places.agents() + places.others(),
                                 connections.backlog(),
                                 http.idleTimeout(),
                                 connections.writeTimeout(),
