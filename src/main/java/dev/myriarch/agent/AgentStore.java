@@ -90,10 +90,12 @@ public interface AgentStore {
     List<AgentId> markStaleOffline(Instant before, Instant now);
 
     /**
-     * One statement for all of them. An agent that was heard after it went offline was taken for
-     * lost too early and is online again.
+     * An agent that was heard after it went offline was taken for lost too early and is online
+     * again.
+     *
+     * @return those that are being written by somebody else, and were left out
      */
-    void touchLastSeen(Map<AgentId, Instant> lastSeen);
+    List<AgentId> touchLastSeen(Map<AgentId, Instant> lastSeen);
 
     /** The component set of {@link Reported.Components#set}: kind (receivers, …) to types. */
     Optional<Map<String, List<String>>> components(ConfigHash set);

@@ -32,7 +32,7 @@ final class AgentsCapability implements Capability {
     private static final Duration GAUGES = Duration.ofSeconds(30);
 
     /** A crowd that comes back makes thousands of changes in this time, which are read quickly. */
-    private static final Duration COUNTS = Duration.ofSeconds(5);
+    private static final Duration COUNTS = Duration.ofSeconds(2);
 
     private final ReleaseStorePg releases;
     private final AgentHandlers handlers;

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -21,7 +22,7 @@ final class LastSeen {
         pending.merge(id, now, LastSeen::later);
     }
 
-    /** Writes everything in one statement; what could not be written waits for the next time. */
+    /** Writes everything; what could not be written waits for the next time. */
     void flush(AgentStore store) {
         Map<AgentId, Instant> batch = new HashMap<>();
         for (AgentId id : List.copyOf(pending.keySet())) {
@@ -58,7 +59,8 @@ final class LastSeen {
         }
         boolean written = false;
         try {
-            store.touchLastSeen(batch);
+            store.touchLastSeen(batch)
+                    .forEach(busy -> heard(busy, Objects.requireNonNull(batch.get(busy))));
             written = true;
         } finally {
             if (!written) {

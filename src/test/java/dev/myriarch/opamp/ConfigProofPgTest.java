@@ -189,7 +189,7 @@ class ConfigProofPgTest {
         ConfigHash wanted = offered("001");
         desk.desired = Optional.of(wanted);
         replay("000", "004");
-        desk.database.setFailing(sql -> sql.contains("FROM effective_configs"));
+        desk.database.setFailing(sql -> sql.contains("SET config_proof ="));
         replay("006", "006");
         assertThat(shown()).isEmpty();
         desk.database.takeStatements();

@@ -1,10 +1,12 @@
 package dev.myriarch.testing;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.db.Database;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.json.Json;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * How many rows of tables and indexes PostgreSQL looks at for a statement: its work, whatever the
@@ -22,6 +24,27 @@ public final class RowsRead {
                                 row -> row.text("QUERY PLAN"))
                         .orElseThrow();
         return in(ApiClient.at(Json.read(plan), "0.Plan").orElseThrow());
+    }
+
+    /** The same for all that a store does, in a transaction of its own. */
+    public static long during(Database database, Consumer<Database> work) {
+        return database.inTransaction(transaction -> {
+            long before = soFar(transaction);
+            work.accept(transaction);
+            return soFar(transaction) - before;
+        });
+    }
+
+    private static long soFar(Jdbc transaction) {
+        return transaction
+                .one(
+                        """
+                        SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint AS rows FROM pg_class
+                        WHERE relnamespace = current_schema()::regnamespace
+                        """,
+                        Jdbc.Binder.NONE,
+                        row -> row.bigint("rows"))
+                .orElseThrow();
     }
 
     private static long in(Value node) {

@@ -24,18 +24,19 @@ public final class AgentCountsPg {
      * Kinds with a single row are left as they are. Rows are never changed, so each is removed
      * once, whoever else does the same at this moment.
      */
-    static final String SUM_UP =
-            """
-            WITH gone AS (
-              DELETE FROM agent_counts WHERE ctid = ANY (ARRAY(
-                SELECT unnest(rows) FROM (
-                  SELECT array_agg(ctid) AS rows FROM agent_counts GROUP BY %1$s
-                  HAVING count(*) > 1) AS several))
-              RETURNING *)
-            INSERT INTO agent_counts (%1$s, agents)
-            SELECT %1$s, sum(agents) FROM gone GROUP BY %1$s HAVING sum(agents) <> 0
-            """
-                    .formatted(KIND);
+    private static String summingUp(String table, String kind) {
+        return """
+        WITH gone AS (
+          DELETE FROM %2$s WHERE ctid = ANY (ARRAY(
+            SELECT unnest(rows) FROM (
+              SELECT array_agg(ctid) AS rows FROM %2$s GROUP BY %1$s
+              HAVING count(*) > 1) AS several))
+          RETURNING *)
+        INSERT INTO %2$s (%1$s, agents)
+        SELECT %1$s, sum(agents) FROM gone GROUP BY %1$s HAVING sum(agents) <> 0
+        """
+                .formatted(kind, table);
+    }
 
     private final Database database;
 
@@ -45,7 +46,8 @@ public final class AgentCountsPg {
 
     /** Puts the changes since the last time together; the counts stay what they are. */
     public void sumUp() {
-        int _ = database.update(SUM_UP, Jdbc.Binder.NONE);
+        int _ = database.update(summingUp("agent_counts", KIND), Jdbc.Binder.NONE);
+        int _ = database.update(summingUp("agent_tallies", "subject, key"), Jdbc.Binder.NONE);
     }
 
     /**

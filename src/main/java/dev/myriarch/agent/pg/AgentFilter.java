@@ -46,10 +46,11 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
 
     /**
      * Containment is what the index on attributes answers. Alternatives are conditions of their own
-     * and no overlap of arrays, because the planner knows nothing of how many rows overlap.
+     * and no overlap of arrays, because the planner knows nothing of how many rows overlap. Two
+     * attributes may share a hash, so the value has to be among those of the agent too.
      */
     private static final String ATTRIBUTE =
-            "listing.attribute_hashes @> ARRAY[agent_attribute_hash(?, ?)]";
+            "listing.attribute_hashes @> ARRAY[agent_attribute_hash(?, ?)] AND " + TEXT;
 
     private static final String LABEL = "listing.labels @> ?";
 
@@ -165,7 +166,10 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
                 } else {
                     alternatives.add(ATTRIBUTE);
                     binders.add(parameters ->
-                            parameters.text(StoredText.of(name)).text(StoredText.of(value)));
+                            parameters
+                                    .text(StoredText.of(name))
+                                    .text(StoredText.of(value))
+                                    .text(StoredText.of(value)));
                 }
             }
             return String.join(" OR ", alternatives);

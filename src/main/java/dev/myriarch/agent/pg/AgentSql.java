@@ -94,18 +94,24 @@ final class AgentSql {
 
     /**
      * An agent that the sweeper took for lost while it went on talking (the database was away, so
-     * nothing was flushed) is online again.
+     * nothing was flushed) is online again. Returns those that somebody else is writing: to wait
+     * for them, with the others locked, would hold up a whole crowd.
      */
     static final String TOUCH =
             """
-            UPDATE agents SET
-              last_seen_at = GREATEST(agents.last_seen_at, seen.at),
-              online = agents.online OR COALESCE(agents.disconnected_at < seen.at, FALSE),
-              disconnect_cause = CASE WHEN agents.online OR COALESCE(agents.disconnected_at < seen.at, FALSE)
-                THEN NULL ELSE agents.disconnect_cause END
-            FROM (SELECT id, at::timestamptz AS at FROM unnest(?::uuid[], ?::text[]) AS pair (id, at))
-              AS seen
-            WHERE agents.id = seen.id
+            WITH seen AS MATERIALIZED (
+              SELECT id, at::timestamptz AS at,
+                (SELECT NOT online AND COALESCE(disconnected_at < pair.at::timestamptz, FALSE)
+                 FROM agents WHERE agents.id = pair.id FOR NO KEY UPDATE SKIP LOCKED) AS is_back
+              FROM unnest(?::uuid[], ?::text[]) AS pair (id, at)),
+            stayed AS (
+              UPDATE agents SET last_seen_at = GREATEST(last_seen_at, seen.at) FROM seen
+              WHERE agents.id = seen.id AND agents.id = ANY (ARRAY(SELECT id FROM seen WHERE NOT is_back))),
+            back AS (
+              UPDATE agents SET last_seen_at = GREATEST(last_seen_at, seen.at), online = TRUE,
+                disconnect_cause = NULL FROM seen
+              WHERE agents.id = seen.id AND agents.id = ANY (ARRAY(SELECT id FROM seen WHERE is_back)))
+            SELECT id FROM agents WHERE id = ANY (ARRAY(SELECT id FROM seen WHERE is_back IS NULL))
             """;
 
     /** A collector that crashes again and again keeps its reason while it starts once more. */
@@ -117,13 +123,6 @@ final class AgentSql {
             WHERE id = ?
             """
                     .formatted(ShortCause.STARTING);
-
-    static final String PUT_EFFECTIVE =
-            """
-            INSERT INTO effective_configs (hash, body, content_type, created_at, used_at)
-            VALUES (?, ?, ?, ?, ?)
-            ON CONFLICT (hash) DO UPDATE SET used_at = EXCLUDED.used_at
-            """;
 
     static final String POINT_EFFECTIVE =
             """
@@ -139,13 +138,6 @@ final class AgentSql {
             UPDATE agents SET remote_config_hash = ?, remote_config_status = ?,
               remote_config_error = ?, config_cause = ?, remote_config_at = ?, updated_at = ?
             WHERE id = ?
-            """;
-
-    static final String PUT_COMPONENTS =
-            """
-            INSERT INTO component_sets (hash, components, created_at, used_at)
-            VALUES (?, ?::jsonb, ?, ?)
-            ON CONFLICT (hash) DO UPDATE SET used_at = EXCLUDED.used_at
             """;
 
     static final String POINT_COMPONENTS =

@@ -28,13 +28,16 @@ final class AgentStandingsPg {
     static final String TROUBLES =
             """
             SELECT state, cause, agents, agent_id, host_name FROM (
-              SELECT state, cause, agent_id, host_name,
-                count(*) OVER same AS agents,
-                row_number() OVER (same ORDER BY lower(host_name), agent_id) AS place
-              FROM agent_listing
+              SELECT state, cause, sum(agents)::bigint AS agents FROM agent_counts
               WHERE kind = 'collector' AND state = ANY (?) AND (? OR fleet = ANY (?))
-              WINDOW same AS (PARTITION BY state, cause)) AS troubled
-            WHERE place <= ? ORDER BY agents DESC, state, cause, place LIMIT ?
+              GROUP BY state, cause HAVING sum(agents) > 0
+              ORDER BY agents DESC, state, cause LIMIT ?) AS trouble
+            CROSS JOIN LATERAL (
+              SELECT agent_id, host_name FROM troubled_collectors
+              WHERE state = trouble.state AND hashtext(cause) = hashtext(trouble.cause)
+                AND cause = trouble.cause AND (? OR fleet = ANY (?))
+              ORDER BY lower(host_name), agent_id LIMIT ?) AS example
+            ORDER BY agents DESC, state, cause, lower(host_name), agent_id
             """;
 
     private static final List<String> TROUBLE =
@@ -74,8 +77,10 @@ final class AgentStandingsPg {
                                         .texts(TROUBLE)
                                         .bool(fleets.seesAll())
                                         .texts(fleets.seen().orElse(Set.of()))
-                                        .integer(EXAMPLES)
-                                        .integer(limit * EXAMPLES),
+                                        .integer(limit)
+                                        .bool(fleets.seesAll())
+                                        .texts(fleets.seen().orElse(Set.of()))
+                                        .integer(EXAMPLES),
                         AgentStandingsPg::trouble);
         List<SharedTrouble> troubles = new ArrayList<>();
         for (SharedTrouble row : rows) {
@@ -90,10 +95,7 @@ final class AgentStandingsPg {
                 troubles.add(row);
             }
         }
-        return troubles.stream()
-                .limit(limit)
-                .sorted(Comparator.comparing(SharedTrouble::state))
-                .toList();
+        return troubles.stream().sorted(Comparator.comparing(SharedTrouble::state)).toList();
     }
 
     private static SharedTrouble trouble(Row row) {

@@ -32,8 +32,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Gatherers;
 
 /** The inventory in PostgreSQL: agents, their events, what they reported. Thread-safe. */
 public final class AgentStorePg implements AgentStore {
@@ -41,6 +41,10 @@ public final class AgentStorePg implements AgentStore {
     private static final int MOST_WAITING = 20_000;
 
     private static final int MOST_TOGETHER = 100;
+
+    /** Their rows are locked meanwhile, and each page has room for a few new versions only. */
+    private static final int TOUCHED_TOGETHER = 250;
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Database database;
@@ -211,18 +215,18 @@ public final class AgentStorePg implements AgentStore {
     }
 
     @Override
-    public void touchLastSeen(Map<AgentId, Instant> lastSeen) {
-        if (lastSeen.isEmpty()) {
-            return;
-        }
-        Map<AgentId, Instant> sorted = new TreeMap<>(lastSeen);
-        List<UUID> ids = sorted.keySet().stream().map(AgentId::uuid).toList();
-        List<String> times = sorted.values().stream().map(Instant::toString).toList();
-        // Agents that are gone are no hit, and nobody has to know.
-        int _ =
-                database.inTransaction(jdbc ->
-                        jdbc.update(
-                                AgentSql.TOUCH, parameters -> parameters.uuids(ids).texts(times)));
+    public List<AgentId> touchLastSeen(Map<AgentId, Instant> lastSeen) {
+        return lastSeen.entrySet().stream()
+                .gather(Gatherers.windowFixed(TOUCHED_TOGETHER))
+                .flatMap(some -> touch(some).stream())
+                .toList();
+    }
+
+    private List<AgentId> touch(List<Map.Entry<AgentId, Instant>> seen) {
+        List<UUID> ids = seen.stream().map(each -> each.getKey().uuid()).toList();
+        List<String> times = seen.stream().map(each -> each.getValue().toString()).toList();
+        return database.list(
+                AgentSql.TOUCH, parameters -> parameters.uuids(ids).texts(times), AgentStorePg::id);
     }
 
     @Override

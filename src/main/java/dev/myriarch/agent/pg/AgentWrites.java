@@ -230,14 +230,13 @@ final class AgentWrites {
     private void effective(AgentWrite.EffectiveConfig config) {
         change(ReplacedContent.EFFECTIVE_CONFIG, false, ReplacedContent.of(id));
         add(
-                AgentSql.PUT_EFFECTIVE,
-                true,
+                ReplacedContent.PUT_EFFECTIVE_CONFIG,
+                false,
                 parameters ->
                         parameters
                                 .text(config.hash().hex())
                                 .bytes(config.body())
                                 .text(StoredText.of(config.contentType()))
-                                .instant(now)
                                 .instant(now));
         need(
                 AgentSql.POINT_EFFECTIVE,
@@ -266,9 +265,9 @@ final class AgentWrites {
         ConfigHash set = ConfigHash.of(json.getBytes(StandardCharsets.UTF_8));
         change(ReplacedContent.COMPONENTS, false, ReplacedContent.of(id));
         add(
-                AgentSql.PUT_COMPONENTS,
-                true,
-                parameters -> parameters.text(set.hex()).json(json).instant(now).instant(now));
+                ReplacedContent.PUT_COMPONENTS,
+                false,
+                parameters -> parameters.text(set.hex()).json(json).instant(now));
         need(
                 AgentSql.POINT_COMPONENTS,
                 parameters ->

@@ -10,8 +10,19 @@ import dev.myriarch.domain.AgentId;
  * <p>Another transaction may store the same content at this moment: then it holds the row, or has
  * made a new version of it, and the row stays. One that this transaction stored belongs to an agent
  * that is written together with this one.
+ *
+ * <p>What a whole fleet reports, such as the components of a release, would have all transactions
+ * wait for one row. So common content is not stored again while it is fresh, and left to
+ * housekeeping.
  */
 final class ReplacedContent {
+    /** Content that was stored so often is common. */
+    static final int COMMON = 100;
+
+    static final String PUT_EFFECTIVE_CONFIG =
+            put("effective_configs", "body, content_type", "?::bytea, ?::text");
+    static final String PUT_COMPONENTS = put("component_sets", "components", "?::jsonb");
+
     static final String EFFECTIVE_CONFIG = drop("effective_configs", "effective_config_hash");
     static final String COMPONENTS = drop("component_sets", "components_hash");
 
@@ -21,12 +32,24 @@ final class ReplacedContent {
         return parameters -> parameters.uuid(agent.uuid()).uuid(agent.uuid());
     }
 
+    /** Parameters: hash, the values, now. */
+    private static String put(String table, String columns, String values) {
+        return """
+        INSERT INTO %1$s (hash, %2$s, created_at, used_at)
+        SELECT hash, %2$s, at, at FROM (VALUES (?::text, %3$s, ?::timestamptz)) AS given (hash, %2$s, at)
+        WHERE NOT EXISTS (SELECT FROM %1$s WHERE hash = given.hash
+          AND times_stored >= %4$d AND used_at > given.at - interval '1 minute')
+        ON CONFLICT (hash) DO UPDATE SET used_at = EXCLUDED.used_at, times_stored = %1$s.times_stored + 1
+        """
+                .formatted(table, columns, values, COMMON);
+    }
+
     private static String drop(String table, String column) {
         return """
         WITH last AS MATERIALIZED (
           SELECT content.hash, content.xmin AS version
           FROM agents JOIN %1$s content ON content.hash = agents.%2$s
-          WHERE agents.id = ? AND content.xmin <> pg_current_xact_id()::xid
+          WHERE agents.id = ? AND content.xmin <> pg_current_xact_id()::xid AND content.times_stored < %3$d
             AND NOT EXISTS (SELECT FROM agents other
               WHERE other.%2$s = content.hash AND other.id <> agents.id))
         DELETE FROM %1$s USING agents
@@ -36,6 +59,6 @@ final class ReplacedContent {
           FOR UPDATE OF content SKIP LOCKED)
           AND agents.id = ?
         """
-                .formatted(table, column);
+                .formatted(table, column, COMMON);
     }
 }

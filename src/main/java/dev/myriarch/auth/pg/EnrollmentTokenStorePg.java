@@ -34,8 +34,8 @@ public final class EnrollmentTokenStorePg implements EnrollmentTokenStore {
             SELECT id, prefix, name, labels, multiplex, created_by, created_at, expires_at,
               revoked_at, use_count, last_used_at, coalesce(bound.agents, 0) AS agents
             FROM enrollment_tokens
-            LEFT JOIN (SELECT credential, count(*) AS agents FROM agents
-                       WHERE kind <> 'updater' GROUP BY credential) bound
+            LEFT JOIN (SELECT key[1] AS credential, sum(agents)::bigint AS agents FROM agent_tallies
+                       WHERE subject = 'credential' GROUP BY key) bound
               ON bound.credential = 'token:' || id
             ORDER BY revoked_at IS NOT NULL, created_at DESC, id
             LIMIT 1000

@@ -8,10 +8,14 @@ import java.util.List;
 public final class OfflineAgentsPg {
     private static final String COUNT =
             """
-            SELECT fleet_name, count(*) AS total,
-              count(*) FILTER (WHERE NOT online AND last_seen_at < ?) AS gone
-            FROM agents WHERE kind = 'collector' AND fleet_name IS NOT NULL
-            GROUP BY fleet_name ORDER BY fleet_name
+            SELECT fleet AS fleet_name, total, COALESCE(gone, 0) AS gone FROM (
+              SELECT fleet, sum(agents)::bigint AS total FROM agent_counts
+              WHERE kind = 'collector' AND fleet <> '' GROUP BY fleet HAVING sum(agents) > 0) AS everybody
+            LEFT JOIN (
+              SELECT fleet_name AS fleet, count(*) AS gone FROM agents
+              WHERE NOT online AND kind = 'collector' AND last_seen_at < ?
+              GROUP BY fleet_name) AS away USING (fleet)
+            ORDER BY fleet
             """;
 
     private final Jdbc jdbc;

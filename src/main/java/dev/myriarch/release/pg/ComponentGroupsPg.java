@@ -9,13 +9,12 @@ import java.util.List;
 public final class ComponentGroupsPg implements ChangeImpact.Groups {
     private static final String ALL =
             """
-            SELECT agents.fleet_name, rendered_configs.components, count(*) AS members,
-              min(agents.id::text) AS sample
-            FROM agents JOIN rendered_configs
-              ON rendered_configs.hash = agents.assigned_config_hash
-            WHERE agents.fleet_name IS NOT NULL AND rendered_configs.components <> ''
-            GROUP BY agents.fleet_name, rendered_configs.components
-            ORDER BY members DESC, agents.fleet_name
+            SELECT key[1] AS fleet_name, key[2] AS components, sum(agents)::bigint AS members, (
+              SELECT agent_id::text FROM agent_components AS agent
+              WHERE fleet = key[1] AND hashtext(components) = hashtext(key[2]) AND components = key[2]
+              ORDER BY agent.agent_id LIMIT 1) AS sample
+            FROM agent_tallies WHERE subject = 'components' GROUP BY key HAVING sum(agents) > 0
+            ORDER BY members DESC, fleet_name
             """;
 
     private final Jdbc jdbc;

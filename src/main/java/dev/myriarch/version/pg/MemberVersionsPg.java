@@ -13,11 +13,9 @@ public final class MemberVersionsPg implements MemberVersions {
 
     private static final String MEMBERS =
             """
-            SELECT version, os_type AS os,
-              COALESCE(identifying ->> 'host.arch', non_identifying ->> 'host.arch', '') AS arch,
-              count(*) AS agents
-            FROM agents WHERE fleet_name = ? AND kind = 'collector'
-            GROUP BY 1, 2, 3 ORDER BY 1, 2, 3
+            SELECT key[2] AS version, key[3] AS os, key[4] AS arch, sum(agents)::bigint AS agents
+            FROM agent_tallies WHERE subject = 'platform' AND key[1] = ?
+            GROUP BY key HAVING sum(agents) > 0 ORDER BY key
             """;
 
     /** Agents are locked in the order in which all writers lock them. */

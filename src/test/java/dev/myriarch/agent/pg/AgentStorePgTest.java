@@ -12,6 +12,7 @@ import dev.myriarch.agent.Reported;
 import dev.myriarch.base.UuidV7;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.DatabaseException;
+import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.AgentKind;
 import dev.myriarch.domain.ConfigHash;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -397,6 +399,55 @@ class AgentStorePgTest {
         AgentReports.components(
                 STORE, id, ConfigHash.of(new byte[0]), Map.of("receivers", List.of(receiver)), NOW);
         return read(id).reported().components().orElseThrow().set();
+    }
+
+    @Test
+    void whatACrowdReportsIsNeitherLockedNorDeleted() {
+        ConfigHash common = report(registered(), "of: everybody");
+        AgentId last = registered();
+        int _ =
+                DATABASE.database()
+                        .update(
+                                "UPDATE effective_configs SET times_stored = ? WHERE hash = ?",
+                                parameters ->
+                                        parameters
+                                                .integer(ReplacedContent.COMMON)
+                                                .text(common.hex()));
+
+        ConfigHash again =
+                whileLocked(
+                        "SELECT FROM effective_configs FOR UPDATE",
+                        () -> report(last, "of: everybody"));
+        int _ =
+                DATABASE.database()
+                        .update(
+                                "DELETE FROM agents WHERE effective_config_hash = ? AND id <> ?",
+                                parameters -> parameters.text(common.hex()).uuid(last.uuid()));
+        report(last, "of: one");
+
+        assertThat(STORE.effectiveConfig(again)).isPresent();
+    }
+
+    @Test
+    void lastSeenTimesWaitForNobody() {
+        AgentId busy = registered();
+        AgentId other = registered();
+        Instant seen = NOW.plusSeconds(9);
+
+        assertThat(
+                        whileLocked(
+                                "SELECT FROM agents WHERE id = '%s' FOR UPDATE".formatted(busy),
+                                () -> STORE.touchLastSeen(Map.of(busy, seen, other, seen))))
+                .containsExactly(busy);
+        assertThat(read(other).connection().lastSeenAt()).contains(seen);
+    }
+
+    private static <T> T whileLocked(String lock, Supplier<T> work) {
+        return DATABASE.database()
+                .inTransaction(transaction -> {
+                    assertThat(transaction.list(lock, Jdbc.Binder.NONE, _ -> true)).isNotEmpty();
+                    return CompletableFuture.supplyAsync(work).join();
+                });
     }
 
     /** A report of the same at this moment is waited for by nobody, and wins. */
