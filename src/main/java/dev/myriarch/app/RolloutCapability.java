@@ -63,6 +63,7 @@ import java.util.Optional;
 final class RolloutCapability implements Capability {
     private static final Logger LOG = System.getLogger("dev.myriarch.rollout");
     private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_REST = Duration.ofSeconds(15);
     private static final Duration TARGETS = Duration.ofSeconds(10);
     private static final Duration GAUGES = Duration.ofSeconds(30);
 
@@ -304,7 +305,8 @@ final class RolloutCapability implements Capability {
     public void start(JobRunner jobs) {
         // Also when the event that tells of a choice is lost.
         jobs.start(Job.everywhere("version-targets", TARGETS, core.versions().targets()::reload));
-        JobRunner.Started round = jobs.start(Job.onLeader("rollouts", PACE, rounds::run));
+        JobRunner.Started round =
+                jobs.start(Job.onLeader("rollouts", PACE, rounds::run).restingUpTo(LONGEST_REST));
         // Somebody waits for the first offer.
         core.repository()
                 .syncer()

@@ -50,10 +50,14 @@ final class JobLoop implements JobRunner.Started {
         int failures = 0;
         Duration pause = Duration.ZERO;
         while (awaitTurn(pause)) {
+            long start = System.nanoTime();
             boolean succeeded = run();
             failures = succeeded ? 0 : failures + 1;
             failed = failures > 0;
-            pause = succeeded ? job.interval() : pauseAfter(failures);
+            pause =
+                    succeeded
+                            ? job.restAfter(Duration.ofNanos(System.nanoTime() - start))
+                            : pauseAfter(failures);
             endTurn();
         }
     }
