@@ -274,6 +274,11 @@ final class ClusterUnderTest implements AutoCloseable {
                         .formatted(spec));
     }
 
+    /** Sets the fleets that the repository has besides those of the quickstart. */
+    void fleets(String objects) {
+        repository.write("fleets/more.yaml", objects);
+    }
+
     /** Lets the collectors on Linux have a version, which their updaters install. */
     void collectorVersion(String version) {
         String blueprint = "  blueprint: linux-host\n";

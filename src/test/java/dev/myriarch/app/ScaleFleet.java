@@ -37,14 +37,11 @@ final class ScaleFleet implements AutoCloseable {
                     "-XX:+UseG1GC",
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:-UsePerfData",
+                    "-XX:G1PeriodicGCInterval=15000",
+                    "-XX:MinHeapFreeRatio=10",
+                    "-XX:MaxHeapFreeRatio=30",
+                    "-XX:TrimNativeHeapInterval=15000",
                     "--enable-native-access=ALL-UNNAMED");
-
-    private static final String PROFILE =
-            """
-            behavior: {connectRate: 1000, updaterInstallDuration: 1s-5s}
-            groups:
-              - {name: hosts, updater: true, version: 0.161.0, attributes: {site.type: edge, env: prod}}
-            """;
 
     private static final String WAVES =
             "waves: [{name: few, percent: 1}, {name: some, percent: 10}, {name: all, percent: 100}],"
@@ -84,6 +81,7 @@ final class ScaleFleet implements AutoCloseable {
         cluster = new ClusterUnderTest(own(folder.resolve("cluster")), database.url(), "30s");
         cluster.runWith(Stream.concat(SHIPPED.stream(), java.stream()).toList());
         cluster.policy(WAVES);
+        cluster.fleets(fleets(""));
         addresses =
                 IntStream.range(0, shares.size())
                         .mapToObj(replica -> "127.0.1." + (replica + 1))
@@ -98,6 +96,37 @@ final class ScaleFleet implements AutoCloseable {
             start("replica-" + (replicas.size() + 1), address);
         }
         return new ScaleMeter(this, watch);
+    }
+
+    private static String profile(int replica) {
+        return """
+        behavior: {connectRate: 1000, updaterInstallDuration: 1s-5s}
+        groups:
+          - name: hosts
+            updater: true
+            version: 0.161.0
+            attributes: {site.type: edge, env: prod, region: r%d}
+        """
+                .formatted(replica);
+    }
+
+    /**
+     * One for the agents of each replica.
+     *
+     * @param more fields of each
+     */
+    private String fleets(String more) {
+        return IntStream.range(0, shares.size())
+                .mapToObj(replica ->
+                        """
+                        apiVersion: myriarch.dev/v1alpha1
+                        kind: Fleet
+                        metadata: {name: region-%1$d}
+                        spec: {selector: {matchAttributes: {region: r%1$d}}, priority: 1, blueprint: linux-host,
+                          parameters: {gatewayEndpoint: "gateway-%1$d.example.com:4317"}%2$s}
+                        """
+                                .formatted(replica, more))
+                .collect(Collectors.joining("---\n"));
     }
 
     private static Path own(Path folder) {
@@ -213,8 +242,10 @@ final class ScaleFleet implements AutoCloseable {
     void connect() {
         String token = cluster.enrollmentToken("scale");
         try {
-            Path profile = Files.writeString(folder.resolve("profile.yaml"), PROFILE);
             for (int replica = 0; replica < shares.size(); replica++) {
+                Path profile =
+                        Files.writeString(
+                                folder.resolve("profile-" + replica + ".yaml"), profile(replica));
                 simulators.add(
                         new ScaleSimulator(
                                 replicas.get(replica).endpoint(),
@@ -328,7 +359,10 @@ final class ScaleFleet implements AutoCloseable {
         byte[] head = ReleaseMirror.program(PLATFORM);
         System.arraycopy(head, 0, program, 0, 64);
         byte[] _ = mirror.release(VERSION, PLATFORM, program);
-        cluster.collectorVersion(VERSION);
+        cluster.fleets(
+                fleets(
+                        ", collector: {version: %s}, update: {executor: updater}"
+                                .formatted(VERSION)));
         await("every host has the version", () -> hosts(VERSION) == agents());
     }
 

@@ -66,8 +66,9 @@ final class ScaleWatch {
 
     private void tellWarnings(ClusterUnderTest.Replica replica) {
         List<String> log = replica.process().errors();
+        // What it says of its settings when it starts is known.
         log.stream()
-                .skip(linesRead.getOrDefault(replica.id(), 0))
+                .skip(linesRead.getOrDefault(replica.id(), log.size()))
                 .filter(line -> line.contains("WARN") || line.contains("ERROR"))
                 .limit(WARNINGS)
                 .forEach(line ->
