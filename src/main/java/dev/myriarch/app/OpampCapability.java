@@ -71,6 +71,11 @@ final class OpampCapability implements Capability {
         jobs.start(
                 Job.everywhere(
                         "last-seen", settings.timings().lastSeenFlush(), server::flushLastSeen));
+        jobs.start(
+                Job.everywhere(
+                        "connection-events",
+                        settings.timings().lastSeenFlush(),
+                        server::flushEvents));
         jobs.start(Job.everywhere("agent-credentials", CREDENTIALS, server::checkCredentials));
         jobs.start(Job.everywhere("owed-pushes", OWED_PUSHES, server::retryPushes));
     }

@@ -16,7 +16,12 @@ public sealed interface BusEvent {
         }
     }
 
-    record AgentRemoved(AgentId agent) implements BusEvent {}
+    /** These agents were deleted. */
+    record AgentRemoved(List<AgentId> agents) implements BusEvent {
+        public AgentRemoved {
+            agents = List.copyOf(agents);
+        }
+    }
 
     /** Desired configuration, failed marker or offers of these agents changed: reconcile them. */
     record DesiredStateChanged(List<AgentId> agents) implements BusEvent {

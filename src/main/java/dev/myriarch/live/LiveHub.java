@@ -115,9 +115,9 @@ public final class LiveHub implements AutoCloseable {
                 case BusEvent.AssignmentChanged(List<AgentId> ids) -> updated(ids, now);
                 case BusEvent.DesiredStateChanged(List<AgentId> ids) -> updated(ids, now);
                 case BusEvent.AgentCommanded(List<AgentId> ids) -> updated(ids, now);
-                case BusEvent.AgentRemoved(AgentId id) -> {
-                    agents.forget(id);
-                    send(LiveEvent.agentRemoved(id));
+                case BusEvent.AgentRemoved(List<AgentId> ids) -> {
+                    ids.forEach(agents::forget);
+                    ids.forEach(id -> send(LiveEvent.agentRemoved(id)));
                     summarize(now);
                 }
                 case BusEvent.GitopsSynced(String revision, boolean applied) -> {

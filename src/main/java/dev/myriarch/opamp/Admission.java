@@ -38,6 +38,12 @@ final class Admission {
     /** Clients whose rate is remembered at the same time. */
     private static final int MAX_CLIENTS = 10_000;
 
+    /** What is left of the rate while the replica is behind with its work. */
+    private static final double SLOWLY = 0.02;
+
+    /** So long a first message counts as on its way. */
+    private static final Duration EXPECTED = Duration.ofSeconds(30);
+
     private final OpampSettings.Limits limits;
     private final AgentCredentials credentials;
     private final InstantSource clock;
@@ -49,11 +55,25 @@ final class Admission {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final TokenBucket replica;
+    private final TokenBucket whileBehind;
+    private final ReturnTimes returns;
+    private final Backlog backlog;
     private final AtomicInteger connections = new AtomicInteger();
     private final Map<UUID, Integer> perToken = new ConcurrentHashMap<>();
     private volatile boolean stopping;
 
-    Admission(OpampSettings.Limits limits, AgentCredentials credentials, InstantSource clock) {
+    /** Who was let in and has not spoken yet, and until when that counts; bounded by the rate. */
+    private final Map<Ticket, Instant> expected = new ConcurrentHashMap<>();
+
+    Admission(
+            OpampSettings.Limits limits,
+            AgentCredentials credentials,
+            Backlog backlog,
+            InstantSource clock) {
+        this.backlog = backlog;
+        this.returns = new ReturnTimes(AFTER_RATE, limits);
+        double slowRate = SLOWLY * limits.connectRate();
+        this.whileBehind = new TokenBucket(slowRate, Math.max(1, slowRate), clock.instant());
         this.limits = limits;
         this.credentials = credentials;
         this.clock = clock;
@@ -84,7 +104,7 @@ final class Admission {
         /**
          * @param status HTTP status
          * @param retryAfter where the client should wait
-         * @param reason unauthorized, unavailable, rate_limited, too_many, too_many_failures,
+         * @param reason unauthorized, unavailable, rate_limited, busy, too_many, too_many_failures,
          *     token_limit, shutdown
          */
         record Refused(int status, Optional<Duration> retryAfter, String reason)
@@ -169,13 +189,26 @@ final class Admission {
             Transport transport,
             Ticket ticket,
             Instant now) {
-        if (!takeReplica(now)) {
-            return refused(429, AFTER_RATE, "rate_limited");
+        Optional<Verdict.Refused> tooFast = takeReplica(transport, now);
+        if (tooFast.isPresent()) {
+            return tooFast.get();
         }
         if (transport == Transport.WEBSOCKET && !ticket.takeToken(accepted.token())) {
             return refused(429, AFTER_FULL, "token_limit");
         }
+        if (transport == Transport.WEBSOCKET) {
+            expected.put(ticket, now.plus(EXPECTED));
+        }
         return new Verdict.Admitted(accepted, ticket, certificateUntil);
+    }
+
+    /** Handshakes are cheap: a starved replica answers thousands before it reads a message. */
+    private boolean isBehind(Instant now) {
+        long burst = 2L * limits.connectRate();
+        if (expected.size() > burst) {
+            expected.values().removeIf(now::isAfter);
+        }
+        return backlog.isLong() || expected.size() > burst;
     }
 
     /** The listener looked at it when the connection began, and polls share one for a long time. */
@@ -193,10 +226,18 @@ final class Admission {
     }
 
     /** After the authentication, so that bad credentials cannot exhaust it. */
-    private boolean takeReplica(Instant now) {
+    private Optional<Verdict.Refused> takeReplica(Transport transport, Instant now) {
         lock.lock();
         try {
-            return replica.tryTake(now);
+            // A poll is no newcomer, and its agent would count as offline after a long wait.
+            boolean isNew = transport == Transport.WEBSOCKET;
+            if (isNew && isBehind(now) && !whileBehind.tryTake(now)) {
+                return Optional.of(refused(429, returns.takeWhileBehind(now), "busy"));
+            }
+            return replica.tryTake(now)
+                    ? Optional.empty()
+                    : Optional.of(
+                            refused(429, isNew ? returns.take(now) : AFTER_RATE, "rate_limited"));
         } finally {
             lock.unlock();
         }
@@ -238,7 +279,12 @@ final class Admission {
             return taken[0];
         }
 
+        void spoke() {
+            expected.remove(this);
+        }
+
         void release() {
+            expected.remove(this);
             if (placed.compareAndSet(true, false)) {
                 connections.decrementAndGet();
                 token.ifPresent(id ->

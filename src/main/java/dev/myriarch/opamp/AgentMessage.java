@@ -96,8 +96,10 @@ record AgentMessage(
     /**
      * @param hash of the redacted body
      * @param body redacted
+     * @param tree the same, where it is one file that parses
      */
-    record EffectiveConfigReport(ConfigHash hash, byte[] body, String contentType) {}
+    record EffectiveConfigReport(
+            ConfigHash hash, byte[] body, String contentType, Optional<Value> tree) {}
 
     record RemoteConfigReport(Optional<ConfigHash> hash, RemoteConfigStatus status, String error) {}
 

@@ -1,6 +1,7 @@
 package dev.myriarch.opamp;
 
 import dev.myriarch.agent.Agent;
+import dev.myriarch.base.UuidV7;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import java.time.Instant;
@@ -55,7 +56,7 @@ final class AgentSession {
         this.state = state;
         this.connection =
                 peer.transport() == Transport.WEBSOCKET && !peer.credential().multiplex()
-                        ? Optional.of(UUID.randomUUID())
+                        ? Optional.of(UuidV7.guessable(state.refreshedAt()))
                         : Optional.empty();
         this.since = state.refreshedAt().truncatedTo(ChronoUnit.MICROS);
         this.heard = new Heard(state.refreshedAt(), OptionalLong.empty(), state.refreshedAt());

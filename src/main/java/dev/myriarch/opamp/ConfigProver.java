@@ -1,10 +1,11 @@
 package dev.myriarch.opamp;
 
 import dev.myriarch.agent.AgentEventType;
-import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.ConfigProof;
+import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
+import dev.myriarch.redaction.ConfigText;
 import dev.myriarch.redaction.SecretRedactor;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Compares the effective configuration with the offered configuration when an agent says that it
@@ -19,6 +21,12 @@ import java.util.Optional;
  */
 final class ConfigProver {
     private static final Logger LOG = System.getLogger("dev.myriarch.opamp");
+
+    private static final int MOST_OFFERS = 32;
+    private static final int LARGEST_OFFER = 32 << 10;
+
+    /** Most agents of a fleet share one. */
+    private final Map<ConfigHash, Optional<RunningConfig.Offer>> offers = new ConcurrentHashMap<>();
 
     private final OpampPorts.Inventory inventory;
     private final SecretRedactor redactor;
@@ -40,7 +48,7 @@ final class ConfigProver {
      * Compares when something new is to be compared; true when it was. A comparison that fails does
      * not fail the message. The caller has the turn.
      */
-    boolean prove(AgentSession session, Instant now) {
+    boolean prove(AgentSession session, AgentMessage message, Instant now) {
         KnownAgent agent = session.state().agent();
         Optional<ConfigHash> report = agent.uncompared();
         if (report.isEmpty()) {
@@ -48,7 +56,7 @@ final class ConfigProver {
         }
         ConfigHash offer = agent.wanted().desired().orElseThrow();
         try {
-            Optional<ConfigProof> proof = compare(offer, report.get());
+            Optional<ConfigProof> proof = compare(offer, report.get(), message);
             compared(session, offer, report.get(), proof.map(ConfigProof::result));
             if (proof.isEmpty() || !inventory.store().storeProof(session.id(), proof.get())) {
                 return false;
@@ -64,19 +72,40 @@ final class ConfigProver {
     }
 
     /** Empty when one of them is gone. */
-    private Optional<ConfigProof> compare(ConfigHash offer, ConfigHash report) {
-        Optional<byte[]> offered = inventory.rendered().find(offer);
-        Optional<AgentStore.StoredConfig> reported = inventory.store().effectiveConfig(report);
-        if (offered.isEmpty() || reported.isEmpty()) {
+    private Optional<ConfigProof> compare(
+            ConfigHash offer, ConfigHash report, AgentMessage message) {
+        Optional<byte[]> body = inventory.rendered().find(offer);
+        if (body.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                RunningConfig.compare(
-                        offer,
-                        new String(offered.get(), StandardCharsets.UTF_8),
-                        report,
-                        new String(reported.get().body(), StandardCharsets.UTF_8),
-                        redactor));
+        Optional<RunningConfig.Offer> offered = read(offer, body.get());
+        Optional<Value> atHand =
+                message.report()
+                        .effectiveConfig()
+                        .filter(each -> each.hash().equals(report))
+                        .flatMap(AgentMessage.EffectiveConfigReport::tree);
+        if (atHand.isPresent()) {
+            return Optional.of(RunningConfig.compare(offer, offered, report, atHand));
+        }
+        return inventory
+                .store()
+                .effectiveConfig(report)
+                .map(stored -> new String(stored.body(), StandardCharsets.UTF_8))
+                .map(text -> RunningConfig.compare(offer, offered, report, ConfigText.parse(text)));
+    }
+
+    private Optional<RunningConfig.Offer> read(ConfigHash hash, byte[] body) {
+        Optional<RunningConfig.Offer> offer = offers.getOrDefault(hash, Optional.empty());
+        if (offer.isEmpty()) {
+            offer = RunningConfig.Offer.of(new String(body, StandardCharsets.UTF_8), redactor);
+            if (offers.size() >= MOST_OFFERS) {
+                offers.clear();
+            }
+            if (body.length <= LARGEST_OFFER) {
+                offers.put(hash, offer);
+            }
+        }
+        return offer;
     }
 
     /** Heartbeats do not compare again; the next refresh of the session looks whether it is so. */

@@ -53,6 +53,10 @@ final class Conversation {
         this.clock = clock;
     }
 
+    Backlog backlog() {
+        return manager.backlog();
+    }
+
     /** How a message is answered. */
     sealed interface Reply {
         record Answer(ServerToAgent message) implements Reply {}
@@ -87,6 +91,7 @@ final class Conversation {
     }
 
     private Reply receive(AgentToServer wire, AgentMessage message) {
+
         try {
             return receive(message);
         } catch (RuntimeException e) {

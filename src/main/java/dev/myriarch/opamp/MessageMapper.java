@@ -137,29 +137,31 @@ final class MessageMapper {
         }
         String type = files.values().iterator().next().getContentType();
         String contentType = type.isEmpty() || type.length() > MAX_CONTENT_TYPE ? YAML : type;
-        byte[] body = text(files).getBytes(StandardCharsets.UTF_8);
-        return Optional.of(new EffectiveConfigReport(ConfigHash.of(body), body, contentType));
+        SecretRedactor.Redacted redacted = redacted(files);
+        byte[] body = redacted.text().getBytes(StandardCharsets.UTF_8);
+        return Optional.of(
+                new EffectiveConfigReport(ConfigHash.of(body), body, contentType, redacted.tree()));
     }
 
     /** One file as it is; several as documents in the order in which a supervisor merges them. */
-    private String text(Map<String, AgentConfigFile> files) {
+    private SecretRedactor.Redacted redacted(Map<String, AgentConfigFile> files) {
         if (files.size() == 1) {
-            return text(files.values().iterator().next());
+            return redacted(files.values().iterator().next());
         }
         StringBuilder text = new StringBuilder();
         files.forEach((name, file) -> {
             String comment = redactor.redactMessage(name).replaceAll("\\p{Cntrl}", " ");
             text.append("--- # ").append(comment).append('\n');
-            text.append(text(file));
+            text.append(redacted(file).text());
             if (text.charAt(text.length() - 1) != '\n') {
                 text.append('\n');
             }
         });
-        return text.toString();
+        return new SecretRedactor.Redacted(text.toString(), Optional.empty());
     }
 
-    private String text(AgentConfigFile file) {
-        return redactor.redactConfig(file.getBody().toStringUtf8());
+    private SecretRedactor.Redacted redacted(AgentConfigFile file) {
+        return redactor.readConfig(file.getBody().toStringUtf8());
     }
 
     private static Optional<ComponentsReport> components(AvailableComponents available) {

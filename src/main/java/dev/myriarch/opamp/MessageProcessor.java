@@ -148,7 +148,7 @@ final class MessageProcessor {
         boolean restart =
                 !message.disconnects() && steps.answers().reconcile(session, fresh, now, answer);
         announceMark(session, before);
-        boolean proven = written && steps.prover().prove(session, now);
+        boolean proven = written && steps.prover().prove(session, message, now);
         if ((written && !decision.changes().isEmpty()) || proven) {
             bus.publish(new BusEvent.AgentStateChanged(List.of(session.id())));
         }

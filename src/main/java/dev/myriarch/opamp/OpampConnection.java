@@ -31,6 +31,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
     private final PeerMemory memory;
     private final Conversation conversation;
     private final Consumer<OpampConnection> onOpened;
+    private final Runnable onMessage;
     private final Consumer<OpampConnection> onClosed;
     private volatile @Nullable WebSocket socket;
     private volatile boolean stopping;
@@ -45,6 +46,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
             Peer peer,
             Function<Channel, Conversation> conversation,
             Consumer<OpampConnection> onOpened,
+            Runnable onMessage,
             Consumer<OpampConnection> onClosed,
             OpampMetrics metrics,
             PeerMemory memory) {
@@ -53,6 +55,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
         this.metrics = metrics;
         this.conversation = conversation.apply(new Handle());
         this.onOpened = onOpened;
+        this.onMessage = onMessage;
         this.onClosed = onClosed;
     }
 
@@ -84,17 +87,26 @@ final class OpampConnection implements WebSocketHandler, Channel {
         if (credentialEnded.isPresent()) {
             return;
         }
-        Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes.length);
-        if (turn.isEmpty()) {
-            close(CLOSE_TRY_AGAIN, "too many large messages are worked on");
-            return;
-        }
         Runnable reply;
-        try (PeerMemory.Turn _ = turn.get()) {
-            reply = reply(bytes);
+        conversation.backlog().begin();
+        onMessage.run();
+        try {
+            reply = replyInTurn(bytes);
+        } finally {
+            conversation.backlog().end();
         }
         // Sending may wait for the agent, and others wait for their turn.
         reply.run();
+    }
+
+    private Runnable replyInTurn(byte[] bytes) {
+        Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes.length);
+        if (turn.isEmpty()) {
+            return () -> close(CLOSE_TRY_AGAIN, "too many large messages are worked on");
+        }
+        try (PeerMemory.Turn _ = turn.get()) {
+            return reply(bytes);
+        }
     }
 
     /** Takes the message; what it gives sends the answer. */

@@ -54,15 +54,16 @@ public final class OpampServer implements AutoCloseable {
         this.settings = settings;
         this.store = ports.inventory().store();
         OpampSettings.Limits limits = settings.limits();
-        this.admission =
-                new Admission(
-                        limits,
-                        new AgentCredentials(ports.authenticator(), settings.certificateRequired()),
-                        ports.clock());
         // Connections, and as many agents that poll.
         this.sessions = new AgentSessions(2 * limits.maxConnections());
         this.metrics = new OpampMetrics(ports.metrics());
         this.manager = new SessionManager(ports, settings, sessions, metrics);
+        this.admission =
+                new Admission(
+                        limits,
+                        new AgentCredentials(ports.authenticator(), settings.certificateRequired()),
+                        manager.backlog(),
+                        ports.clock());
         metrics.gauges(
                 admission::connections, this::polling, sessions::size, manager.pushes()::waiting);
         this.mapper = new MessageMapper(ports.redactor(), limits.maxEffectiveConfigBytes());
@@ -89,7 +90,7 @@ public final class OpampServer implements AutoCloseable {
         return (int) sessions.all().stream().filter(session -> session.channel().isEmpty()).count();
     }
 
-    /** Writes when agents were heard and came last, and forgets agents that stopped polling. */
+    /** Writes when agents were heard last, and forgets agents that stopped polling. */
     public void flushLastSeen() {
         Instant silent = ports.clock().instant().minus(settings.offlineAfter());
         for (AgentSession session : sessions.all()) {
@@ -98,7 +99,15 @@ public final class OpampServer implements AutoCloseable {
                 sessions.remove(session);
             }
         }
-        manager.flush();
+        manager.flushLastSeen();
+    }
+
+    /**
+     * Every replica: writes when restless agents came and went. After an outage that takes long, so
+     * it is apart from {@link #flushLastSeen}, without which all the others would count as offline.
+     */
+    public void flushEvents() {
+        manager.flushEvents();
     }
 
     /** Sends every agent what was held back while changes were stopped. */
@@ -185,8 +194,9 @@ public final class OpampServer implements AutoCloseable {
             case BusEvent.AgentMoved(AgentId agent, String replica) ->
                     manager.moved(agent, replica);
             // The row is gone; the next message registers the agent again.
-            case BusEvent.AgentRemoved(AgentId agent) ->
-                    sessions.find(agent).ifPresent(AgentSession::wantRefresh);
+            case BusEvent.AgentRemoved(List<AgentId> agents) ->
+                    agents.forEach(
+                            agent -> sessions.find(agent).ifPresent(AgentSession::wantRefresh));
             case BusEvent.EnrollmentTokensChanged _ -> credentials.check();
             case BusEvent.BusReconnected _ -> {
                 resume();
@@ -236,6 +246,7 @@ public final class OpampServer implements AutoCloseable {
                             peer,
                             channel -> conversation(peer, Optional.of(channel)),
                             connections::add,
+                            ticket::spoke,
                             closed -> {
                                 connections.remove(closed);
                                 ticket.release();

@@ -162,9 +162,8 @@ final class Presence {
         ports.bus().publish(new BusEvent.AgentStateChanged(ids));
     }
 
-    /** Writes what is collected in memory and due. */
-    void flush() {
-        lastSeen.flush(store);
+    /** Writes the events that were held back and are due. */
+    void flushEvents() {
         events.flush(clock.instant());
     }
 

@@ -10,11 +10,13 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class PushLine {
     private final Semaphore places;
+    private final Backlog backlog;
 
     /**
      * @param atOnce pushes that may use the database at the same time
      */
-    PushLine(int atOnce) {
+    PushLine(int atOnce, Backlog backlog) {
+        this.backlog = backlog;
         places = new Semaphore(atOnce, true);
     }
 
@@ -26,6 +28,8 @@ final class PushLine {
     void enter(ReentrantLock turn) {
         while (true) {
             places.acquireUninterruptibly();
+            // What is pushed is answered with several reports.
+            backlog.giveWay();
             if (turn.tryLock()) {
                 return;
             }

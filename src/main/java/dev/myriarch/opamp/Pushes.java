@@ -28,7 +28,7 @@ final class Pushes {
     private final MessageProcessor processor;
     private final OpampMetrics metrics;
     private final FailureLog failures;
-    private final PushLine line = new PushLine(AT_ONCE);
+    private final PushLine line;
 
     /** Sessions that are owed a push; at most as many as there are. */
     private final Set<AgentSession> owed = ConcurrentHashMap.newKeySet();
@@ -39,6 +39,7 @@ final class Pushes {
             OpampPorts ports,
             AgentSessions sessions,
             MessageProcessor processor,
+            Backlog backlog,
             OpampMetrics metrics,
             FailureLog failures) {
         this.failures = failures;
@@ -47,6 +48,7 @@ final class Pushes {
         this.sessions = sessions;
         this.processor = processor;
         this.metrics = metrics;
+        this.line = new PushLine(AT_ONCE, backlog);
     }
 
     /** On a thread of its own, because a peer that takes nothing holds whoever sends to it. */

@@ -33,24 +33,35 @@ final class RunningConfig {
     private RunningConfig() {}
 
     /**
-     * @param offer as it was rendered
-     * @param report as it is stored, without secrets
+     * An offer as reports are compared with it.
+     *
+     * @param hidden as it would be reported and stored, without secrets
+     */
+    record Offer(Value.Mapping tree, Value hidden) {
+        /** Empty when it does not parse. */
+        static Optional<Offer> of(String rendered, SecretRedactor redactor) {
+            return ConfigText.parse(rendered)
+                    .map(tree -> new Offer(tree, redactor.redactTree(unescaped(tree))));
+        }
+    }
+
+    /**
+     * @param report without secrets; empty when it does not parse
      */
     static ConfigProof compare(
             ConfigHash offerHash,
-            String offer,
+            Optional<Offer> offer,
             ConfigHash reportHash,
-            String report,
-            SecretRedactor redactor) {
-        Optional<Value.Mapping> offered = ConfigText.parse(offer);
-        Optional<Value.Mapping> reported = ConfigText.parse(report);
-        if (offered.isEmpty() || reported.isEmpty()) {
+            Optional<? extends Value> report) {
+        if (offer.isEmpty()
+                || report.isEmpty()
+                || !(report.get() instanceof Value.Mapping reported)) {
             return new ConfigProof(Result.UNKNOWN, offerHash, reportHash, List.of(), List.of());
         }
-        Value hidden = redactor.redactTree(unescaped(offered.get()));
         RunningConfig comparison = new RunningConfig();
-        comparison.compare(offered.get(), hidden, reported.get(), new ConfigPath(List.of()));
-        comparison.addedPipelines(offered.get(), reported.get());
+        comparison.compare(
+                offer.get().tree(), offer.get().hidden(), reported, new ConfigPath(List.of()));
+        comparison.addedPipelines(offer.get().tree(), reported);
         return new ConfigProof(
                 comparison.result(),
                 offerHash,

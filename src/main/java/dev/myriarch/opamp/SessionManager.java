@@ -41,6 +41,7 @@ final class SessionManager {
     private final Presence presence;
     private final PackageOffering packages;
     private final Displacements displacements = new Displacements();
+    private final Backlog backlog = new Backlog();
     private final Conflicts conflicts;
     private final Rivals rivals;
     private final Duration mostForOlder;
@@ -91,11 +92,15 @@ final class SessionManager {
                                         metrics),
                                 new ConfigProver(inventory, ports.redactor(), writer, metrics),
                                 requests));
-        this.pushes = new Pushes(ports, sessions, processor, metrics, failures);
+        this.pushes = new Pushes(ports, sessions, processor, backlog, metrics, failures);
     }
 
     FailureLog failures() {
         return failures;
+    }
+
+    Backlog backlog() {
+        return backlog;
     }
 
     Pushes pushes() {
@@ -416,9 +421,12 @@ final class SessionManager {
                 .formatted(clone.host(), clone.originalHost());
     }
 
-    /** Writes what is collected in memory and due. */
-    void flush() {
-        presence.flush();
+    void flushLastSeen() {
+        presence.lastSeen().flush(store);
+    }
+
+    void flushEvents() {
+        presence.flushEvents();
     }
 
     /** Writes everything that is collected in memory. */

@@ -167,6 +167,8 @@ public final class SecretNames {
 
     private static final Set<String> HARMLESS_VALUES = Set.of("null", "~", "true", "false");
 
+    private static final HarmlessTexts NOT_CERTAIN = new HarmlessTexts();
+
     private SecretNames() {}
 
     /**
@@ -214,7 +216,17 @@ public final class SecretNames {
 
     /** Whether a secret stands below {@code key}, whatever else is known of it. */
     static boolean isCertain(String key) {
-        String name = normal(key);
+        if (NOT_CERTAIN.contain(key)) {
+            return false;
+        }
+        boolean certain = namesSecret(normal(key));
+        if (!certain) {
+            NOT_CERTAIN.add(key);
+        }
+        return certain;
+    }
+
+    private static boolean namesSecret(String name) {
         if (HARMLESS_ENDS.stream().anyMatch(name::endsWith)) {
             return false;
         }

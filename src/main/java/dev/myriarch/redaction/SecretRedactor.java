@@ -14,7 +14,7 @@ import javax.crypto.Mac;
  * Takes secrets out of what agents report, before it is stored, sent or logged. A secret becomes
  * {@code [REDACTED:<8 hex digits>]}; the digits are a keyed hash, so equal secrets compare equal
  * and nobody without the key can try candidates. {@code [REDACTED]}, which collectors write
- * themselves, stays. Immutable.
+ * themselves, stays. Thread-safe.
  */
 public final class SecretRedactor {
     /** What stands for a secret without its hash. */
@@ -33,6 +33,7 @@ public final class SecretRedactor {
     private final Optional<Mac> hash;
 
     private final DescribedPlace described;
+    private final HarmlessTexts harmless = new HarmlessTexts();
 
     private SecretRedactor(Optional<Mac> hash, DescribedPlace described) {
         this.hash = hash;
@@ -64,13 +65,26 @@ public final class SecretRedactor {
      * configurations are equal texts; any other text keeps its lines.
      */
     public String redactConfig(String text) {
+        return readConfig(text).text();
+    }
+
+    /**
+     * A configuration without its secrets.
+     *
+     * @param tree empty when it does not parse
+     */
+    public record Redacted(String text, Optional<Value> tree) {}
+
+    /** {@link #redactConfig} for who would parse its result again. */
+    public Redacted readConfig(String text) {
         if (text.length() > MAX_CHARACTERS) {
-            return HIDDEN;
+            return new Redacted(HIDDEN, Optional.empty());
         }
-        return ConfigText.parse(text)
-                .map(this::redactTree)
-                .map(tree -> new String(CanonicalYaml.write(tree), StandardCharsets.UTF_8))
-                .orElseGet(() -> new LineRedaction(this).redact(text));
+        Optional<Value> tree = ConfigText.parse(text).map(this::redactTree);
+        return new Redacted(
+                tree.map(each -> new String(CanonicalYaml.write(each), StandardCharsets.UTF_8))
+                        .orElseGet(() -> new LineRedaction(this).redact(text)),
+                tree);
     }
 
     /** A collector configuration as a tree. */
@@ -87,6 +101,17 @@ public final class SecretRedactor {
         if (text.length() > MAX_CHARACTERS) {
             return HIDDEN;
         }
+        if (harmless.contain(text)) {
+            return text;
+        }
+        String redacted = redactUnknown(text);
+        if (redacted.equals(text)) {
+            harmless.add(text);
+        }
+        return redacted;
+    }
+
+    private String redactUnknown(String text) {
         return json(text)
                 .map(tree -> {
                     Value redacted =

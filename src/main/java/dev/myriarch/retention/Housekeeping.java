@@ -127,7 +127,9 @@ public final class Housekeeping {
     private int removeAgents(Instant before) {
         List<AgentId> gone = store.deleteOfflineAgents(before, bounds.batch());
         observer.removed(Kept.OFFLINE_AGENTS, gone.size());
-        gone.forEach(agent -> bus.publish(new BusEvent.AgentRemoved(agent)));
+        if (!gone.isEmpty()) {
+            bus.publish(new BusEvent.AgentRemoved(gone));
+        }
         return gone.size();
     }
 

@@ -79,7 +79,7 @@ final class LiveHubTest {
     void aRemovedAgentIsNotUpdatedAfterwards() {
         bus.publish(new BusEvent.AgentStateChanged(List.of(agent(1))));
         bus.publish(new BusEvent.AgentStateChanged(List.of(agent(1))));
-        bus.publish(new BusEvent.AgentRemoved(agent(1)));
+        bus.publish(new BusEvent.AgentRemoved(List.of(agent(1))));
         events();
 
         clock.advance(Duration.ofSeconds(1));

@@ -13,9 +13,11 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AdmissionTest {
@@ -27,6 +29,7 @@ class AdmissionTest {
     private final SettableClock clock = new SettableClock(Fixture.NOW);
     private AgentAuthentication answer = ACCEPTED;
     private int authentications;
+    private final Backlog backlog = new Backlog();
 
     private static InetAddress address(String text) {
         try {
@@ -45,6 +48,7 @@ class AdmissionTest {
                             return answer;
                         }),
                         false),
+                backlog,
                 clock);
     }
 
@@ -85,6 +89,75 @@ class AdmissionTest {
         admission.stop();
         assertThat(ask(admission)).isEqualTo(refused(503, 10, "shutdown"));
         assertThat(authentications).isZero();
+    }
+
+    @Test
+    void aCrowdComesInAtTheFullRateAndHardlyAnybodyIsRefusedTwice() {
+        int crowd = 18_000;
+        Admission admission = admission(crowd, 200, crowd, 0);
+        TreeMap<Long, Integer> coming = new TreeMap<>(Map.of(0L, crowd));
+        int refusals = 0;
+        long second = 0;
+        for (; !coming.isEmpty(); second++) {
+            for (int left = coming.getOrDefault(second, 0); left > 0; left--) {
+                Verdict verdict = ask(admission);
+                if (verdict instanceof Verdict.Admitted admitted) {
+                    admitted.ticket().spoke();
+                } else if (verdict instanceof Verdict.Refused refused) {
+                    refusals++;
+                    coming.merge(
+                            second + refused.retryAfter().orElseThrow().toSeconds(),
+                            1,
+                            Integer::sum);
+                }
+            }
+            coming.remove(second);
+            clock.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(admission.connections()).isEqualTo(crowd);
+        assertThat(refusals).isLessThan(crowd);
+        assertThat(second).isLessThanOrEqualTo(93);
+    }
+
+    @Test
+    void whoDoesNotWaitCannotMakeTheLineEndless() {
+        Admission admission = admission(100, 10, 10_000, 0);
+        long longest = 0;
+        for (int attempt = 0; attempt < 5_000; attempt++) {
+            if (ask(admission) instanceof Verdict.Refused refused) {
+                longest = Math.max(longest, refused.retryAfter().orElseThrow().toSeconds());
+            }
+        }
+        assertThat(longest).isEqualTo(35);
+    }
+
+    @Test
+    void aReplicaThatIsBehindLetsNewcomersInSlowly() {
+        Admission admission = admission(100, 50, 100, 0);
+        IntStream.rangeClosed(0, Backlog.MOST).forEach(_ -> backlog.begin());
+
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission)).isEqualTo(refused(429, 5, "busy"));
+        assertThat(ask(admission, CLIENT, Transport.HTTP)).isInstanceOf(Verdict.Admitted.class);
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        backlog.end();
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+    }
+
+    @Test
+    void firstMessagesThatAreStillToComeCountAsWorkForAWhile() {
+        Admission admission = admission(1_000, 10, 1_000, 0);
+        for (int attempt = 0; attempt < 40; attempt++) {
+            ask(admission);
+            clock.advance(Duration.ofMillis(100));
+        }
+        assertThat(admission.connections()).isEqualTo(22);
+
+        clock.advance(Duration.ofSeconds(30));
+        IntStream.range(0, 20).forEach(_ -> ask(admission));
+        assertThat(admission.connections()).isEqualTo(42);
     }
 
     @Test

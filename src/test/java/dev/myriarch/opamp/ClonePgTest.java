@@ -340,11 +340,11 @@ class ClonePgTest {
             machine.conversation.end(Presence.Ending.of(DisconnectCause.NETWORK));
         }
         assertThat(desk.eventTypes(ID)).containsExactly("registered", "connected", "disconnected");
-        desk.desk.flush();
+        desk.desk.flushEvents();
         assertThat(desk.eventTypes(ID)).hasSize(3);
         desk.clock.advance(Duration.ofMinutes(1));
-        desk.desk.flush();
-        desk.desk.flush();
+        desk.desk.flushEvents();
+        desk.desk.flushEvents();
         List<AgentEvent> events = AgentEvents.latest(desk.store, ID, MANY).reversed();
         assertThat(events)
                 .extracting(AgentEvent::type)

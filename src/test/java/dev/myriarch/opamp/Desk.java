@@ -252,6 +252,7 @@ final class Desk implements AutoCloseable {
                         channel ->
                                 conversation(credential, "192.0.2.1", Transport.WEBSOCKET, channel),
                         _ -> {},
+                        () -> {},
                         _ -> {},
                         metrics,
                         PeerMemory.unlimited());

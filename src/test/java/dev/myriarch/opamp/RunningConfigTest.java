@@ -7,10 +7,12 @@ import dev.myriarch.agent.ConfigProof.Difference;
 import dev.myriarch.agent.ConfigProof.Result;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.opamp.proto.AgentConfigFile;
+import dev.myriarch.redaction.ConfigText;
 import dev.myriarch.redaction.SecretRedactor;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.TestRedactor;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +23,14 @@ class RunningConfigTest {
     private static final SecretRedactor REDACTOR = TestRedactor.create();
 
     private static ConfigProof compare(String offer, String report) {
-        return RunningConfig.compare(OFFER, offer, REPORT, REDACTOR.redactConfig(report), REDACTOR);
+        Optional<RunningConfig.Offer> offered = RunningConfig.Offer.of(offer, REDACTOR);
+        SecretRedactor.Redacted reported = REDACTOR.readConfig(report);
+        ConfigProof stored =
+                RunningConfig.compare(OFFER, offered, REPORT, ConfigText.parse(reported.text()));
+        assertThat(RunningConfig.compare(OFFER, offered, REPORT, reported.tree()))
+                .as("from the message")
+                .isEqualTo(stored);
+        return stored;
     }
 
     private static String offer(String folder, String name) {

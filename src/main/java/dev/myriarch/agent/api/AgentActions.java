@@ -123,7 +123,7 @@ final class AgentActions {
                     ErrorCode.PRECONDITION_FAILED,
                     "agent %s just reconnected, or someone else deleted it".formatted(agent.id()));
         }
-        bus.publish(new BusEvent.AgentRemoved(agent.id()));
+        bus.publish(new BusEvent.AgentRemoved(List.of(agent.id())));
         return ApiResponse.noContent();
     }
 

@@ -55,8 +55,8 @@ final class BusCodec {
         return switch (event) {
             case BusEvent.AgentStateChanged(List<AgentId> agents) ->
                     put(entries, "agent_state_changed", agents);
-            case BusEvent.AgentRemoved(AgentId agent) ->
-                    put(entries, "agent_removed", List.of(agent));
+            case BusEvent.AgentRemoved(List<AgentId> agents) ->
+                    put(entries, "agent_removed", agents);
             case BusEvent.DesiredStateChanged(List<AgentId> agents) ->
                     put(entries, "desired_state_changed", agents);
             case BusEvent.AssignmentChanged(List<AgentId> agents) ->
@@ -132,7 +132,7 @@ final class BusCodec {
     private static Optional<BusEvent> event(String type, JsonObject json) {
         return switch (type) {
             case "agent_state_changed" -> Optional.of(new BusEvent.AgentStateChanged(agents(json)));
-            case "agent_removed" -> Optional.of(new BusEvent.AgentRemoved(agent(json)));
+            case "agent_removed" -> Optional.of(new BusEvent.AgentRemoved(agents(json)));
             case "desired_state_changed" ->
                     Optional.of(new BusEvent.DesiredStateChanged(agents(json)));
             case "assignment_changed" -> Optional.of(new BusEvent.AssignmentChanged(agents(json)));

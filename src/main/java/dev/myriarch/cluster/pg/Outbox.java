@@ -23,6 +23,7 @@ final class Outbox {
         STATE(BusEvent.AgentStateChanged::new),
         DESIRED(BusEvent.DesiredStateChanged::new),
         ASSIGNMENT(BusEvent.AssignmentChanged::new),
+        REMOVED(BusEvent.AgentRemoved::new),
         COMMAND(BusEvent.AgentCommanded::new);
 
         private final Function<List<AgentId>, BusEvent> event;
@@ -65,8 +66,9 @@ final class Outbox {
                                 merge(agentsOf(Kind.ASSIGNMENT), ids, mostAgents);
                         case BusEvent.AgentCommanded(List<AgentId> ids) ->
                                 merge(agentsOf(Kind.COMMAND), ids, mostAgents);
-                        case BusEvent.AgentRemoved _,
-                                BusEvent.AgentMoved _,
+                        case BusEvent.AgentRemoved(List<AgentId> ids) ->
+                                merge(agentsOf(Kind.REMOVED), ids, mostAgents);
+                        case BusEvent.AgentMoved _,
                                 BusEvent.GitopsSynced _,
                                 BusEvent.RolloutChanged _,
                                 BusEvent.FleetVersionChanged _,

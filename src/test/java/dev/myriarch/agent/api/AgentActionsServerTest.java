@@ -243,7 +243,8 @@ final class AgentActionsServerTest {
         assertThat(shown("delete").allowed()).isTrue();
         assertThat(delete().statusCode()).isEqualTo(204);
         assertThat(stored.agents.find(SampleAgents.ID)).isEmpty();
-        assertThat(bus.published()).containsExactly(new BusEvent.AgentRemoved(SampleAgents.ID));
+        assertThat(bus.published())
+                .containsExactly(new BusEvent.AgentRemoved(List.of(SampleAgents.ID)));
         expectAudit("agent.delete", "success");
         assertThat(delete().statusCode()).isEqualTo(404);
     }

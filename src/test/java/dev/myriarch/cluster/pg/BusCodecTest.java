@@ -26,7 +26,7 @@ class BusCodecTest {
     static Stream<BusEvent> events() {
         return Stream.of(
                 new BusEvent.AgentStateChanged(List.of(AGENT)),
-                new BusEvent.AgentRemoved(AGENT),
+                new BusEvent.AgentRemoved(List.of(AGENT)),
                 new BusEvent.DesiredStateChanged(List.of(AGENT, new AgentId(new UUID(5, 6)))),
                 new BusEvent.AssignmentChanged(List.of()),
                 new BusEvent.AgentCommanded(List.of(AGENT)),
@@ -47,7 +47,9 @@ class BusCodecTest {
 
     @Test
     void formOnTheWireIsStable() {
-        assertThat(BusCodec.encode(envelope(new BusEvent.AgentRemoved(AGENT))).orElseThrow())
+        assertThat(
+                        BusCodec.encode(envelope(new BusEvent.AgentRemoved(List.of(AGENT))))
+                                .orElseThrow())
                 .isEqualTo(
                         "{\"id\":\"00000000-0000-0003-0000-000000000004\","
                                 + "\"time\":\"2026-01-02T03:04:05.678Z\",\"origin\":\"replica-1\","

@@ -109,7 +109,7 @@ class HousekeepingPgTest {
         assertThat(texts("SELECT id::text AS t FROM agents ORDER BY id"))
                 .containsExactly(id(2).toString(), id(3).toString());
         assertThat(count("agent_events")).isZero();
-        assertThat(bus.published()).containsExactly(new BusEvent.AgentRemoved(id(1)));
+        assertThat(bus.published()).containsExactly(new BusEvent.AgentRemoved(List.of(id(1))));
     }
 
     @Test
