@@ -68,6 +68,12 @@ final class Scale implements Callable<Integer> {
     private int replicas = 1;
 
     @Option(
+            names = "--rate",
+            paramLabel = "NUMBER",
+            description = "Attempts to connect a second at each replica (default: 1000).")
+    private int rate = 1000;
+
+    @Option(
             names = "--java",
             paramLabel = "OPTION",
             description =
@@ -173,7 +179,7 @@ final class Scale implements Callable<Integer> {
                         folder, shares, options, events, statements, new ScaleWatch(limit))) {
             ScaleMeter meter = fleet.begin();
             report.add(agents, meter.figures());
-            meter.measure("all connect", fleet::connect);
+            meter.measure("all connect", () -> fleet.connect(rate));
             meter.measure("all get a configuration", fleet::awaitConfigured);
             meter.measure("somebody looks at pages", () -> fleet.rest(rest.dividedBy(2)));
             meter.measureAlone("at rest", () -> fleet.rest(rest));

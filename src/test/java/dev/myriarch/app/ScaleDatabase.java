@@ -151,6 +151,12 @@ final class ScaleDatabase implements AutoCloseable {
         return number("SELECT (pg_current_wal_lsn() - '0/0')::bigint AS number");
     }
 
+    long online() {
+        return number(
+                "SELECT COALESCE(sum(agents), 0)::bigint AS number FROM agent_counts"
+                        + " WHERE status = 'online'");
+    }
+
     long onlineSince(Instant moment) {
         return database.one(
                         "SELECT count(*) AS number FROM agents WHERE online AND connected_at >= ?",

@@ -1,13 +1,9 @@
 package dev.myriarch.app;
 
 import dev.myriarch.app.ClusterUnderTest.Replica;
-import dev.myriarch.base.Value;
-import dev.myriarch.testing.ApiClient;
-import dev.myriarch.testing.Await;
 import dev.myriarch.testing.ReleaseMirror;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -98,16 +94,16 @@ final class ScaleFleet implements AutoCloseable {
         return new ScaleMeter(this, watch);
     }
 
-    private static String profile(int replica) {
+    private static String profile(int replica, int rate) {
         return """
-        behavior: {connectRate: 1000, updaterInstallDuration: 1s-5s}
+        behavior: {connectRate: %d, updaterInstallDuration: 1s-5s}
         groups:
           - name: hosts
             updater: true
             version: 0.161.0
             attributes: {site.type: edge, env: prod, region: r%d}
         """
-                .formatted(replica);
+                .formatted(rate, replica);
     }
 
     /**
@@ -238,14 +234,19 @@ final class ScaleFleet implements AutoCloseable {
         return simulators.stream().mapToLong(each -> each.total(name)).sum();
     }
 
-    /** Starts the simulators and waits until the server counts every agent as online. */
-    void connect() {
+    /**
+     * Starts the simulators and waits until the server counts every agent as online.
+     *
+     * @param rate attempts a second at each replica
+     */
+    void connect(int rate) {
         String token = cluster.enrollmentToken("scale");
         try {
             for (int replica = 0; replica < shares.size(); replica++) {
                 Path profile =
                         Files.writeString(
-                                folder.resolve("profile-" + replica + ".yaml"), profile(replica));
+                                folder.resolve("profile-" + replica + ".yaml"),
+                                profile(replica, rate));
                 simulators.add(
                         new ScaleSimulator(
                                 replicas.get(replica).endpoint(),
@@ -263,7 +264,7 @@ final class ScaleFleet implements AutoCloseable {
 
     private void awaitOnline() {
         await("all agents are connected", () -> total("connected") == agents());
-        await("the server counts all agents as online", () -> online() == connections());
+        await("the server counts all agents as online", () -> database.online() == connections());
     }
 
     /** Until the first configuration has come to everybody. */
@@ -301,14 +302,6 @@ final class ScaleFleet implements AutoCloseable {
 
     private void await(String what, BooleanSupplier condition) {
         watch.until(what, this, condition);
-    }
-
-    private long online() {
-        return Await.attempt(() -> replica().api().get("/agents?status=online&limit=1"))
-                .get()
-                .flatMap(page -> ApiClient.at(page, "total"))
-                .map(each -> each instanceof Value.Int(BigInteger count) ? count.longValue() : 0L)
-                .orElse(0L);
     }
 
     /** Lets it happen, and returns when everything is as it should be again. */

@@ -111,10 +111,13 @@ final class ScaleMeter {
                 "kB of the replicas for an agent",
                 (after.servers().kilobytes() - start.servers().kilobytes()) / agents);
         all.put("MB of the replicas", after.servers().kilobytes() / 1024.0);
-        if (fleet.servers().stream().allMatch(ProcessHandle::isAlive)) {
+        try {
             all.put("MB of the largest heap", fleet.heap() / (1 << 20));
+        } catch (AssertionError silent) {
+            watch.say("the heap is not known: " + silent.getMessage());
         }
         all.put("MB of PostgreSQL", after.database().kilobytes() / 1024.0);
+        all.put("MB of the database on disk", fleet.database().bytes() / 1e6);
         all.put("MB of the simulators", after.players().kilobytes() / 1024.0);
         all.put(
                 "notifications a second",
@@ -131,13 +134,10 @@ final class ScaleMeter {
         return (after.cpuSeconds() - before.cpuSeconds()) / seconds;
     }
 
-    /** How large the database is, and how large after a week. */
+    /** How large the database is after a week. */
     void week() {
-        Map<String, Double> sizes = new LinkedHashMap<>();
-        sizes.put("MB after all this", fleet.database().bytes() / 1e6);
-        note("database", sizes);
         fleet.database().writeWeek();
-        sizes.put("MB after a week of such days", fleet.database().bytes() / 1e6);
+        note("database", Map.of("MB after a week of such days", fleet.database().bytes() / 1e6));
     }
 
     /** By phase and by what was measured; grows with each phase. */

@@ -14,7 +14,7 @@ final class ScaleWatch {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     private static final Duration TELL_EVERY = Duration.ofSeconds(20);
-    private static final int WARNINGS = 3;
+    private static final int WARNINGS = 2;
     private static final int WIDTH = 400;
 
     private final long begin = System.nanoTime();
