@@ -51,7 +51,8 @@ record FieldHint(String text, boolean isSlip) {
         }
         int limit = Math.max(1, key.length() / 3);
         return names.stream()
-                .filter(name -> EditDistance.between(key, name) <= limit)
+                .filter(name ->
+                        EditDistance.between(key, name) <= limit || EditDistance.isSlip(key, name))
                 .sorted(
                         Comparator.comparingInt((String name) -> EditDistance.between(key, name))
                                 .thenComparing(Comparator.naturalOrder()))

@@ -203,6 +203,9 @@ final class FieldCheckTest {
         assertThat(codes(receiver.formatted("{type: json_parser, parse_form: body}")))
                 .containsExactly(
                         "unknown_component_field 1 c.receivers.file_log.operators[0].parse_form");
+        assertThat(codes(receiver.formatted("{type: add, feild: body}")))
+                .containsExactly(
+                        "unknown_component_field 1 c.receivers.file_log.operators[0].feild");
         assertThat(codes(receiver.formatted("{type: regex_parser, regex: [a-z]}")))
                 .containsExactly("component_field_type 1 c.receivers.file_log.operators[0].regex");
         assertThat(codes(receiver.formatted("{type: add, value: {a: 1}, output: next}"))).isEmpty();
