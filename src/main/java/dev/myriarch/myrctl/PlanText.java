@@ -108,6 +108,10 @@ final class PlanText {
                                     .collect(Collectors.joining(", ")));
         }
         for (Value issue : Fields.list(plan, "issues")) {
+            if (plain(issue, "severity").equals("info")) {
+                // A note would head every merge request as a warning; validate shows it.
+                continue;
+            }
             lines.add(
                     "%s: %s:%d: %s"
                             .formatted(

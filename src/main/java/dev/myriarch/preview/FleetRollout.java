@@ -227,14 +227,18 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
             offline[target.wave()] += isOnline ? 0 : 1;
         }
         List<PlannedWave> waves = new ArrayList<>();
+        boolean isDue = false;
         for (int wave = 0; wave < members.length; wave++) {
             Rollout.Wave declared = rollout.waves().get(wave);
+            // The engine asks for the approval of an empty wave at the next wave that has agents.
+            isDue |= declared.requireApproval();
             waves.add(
                     new PlannedWave(
                             declared.name(),
                             members[wave],
                             offline[wave],
-                            declared.requireApproval()));
+                            isDue && members[wave] > 0));
+            isDue &= members[wave] == 0;
         }
         return new PlannedRollout(
                 situation.goal().policy().source().name(),

@@ -105,7 +105,9 @@ public final class Forecast {
         List<String> reasons = new ArrayList<>();
         if (approvals > 0) {
             reasons.add(
-                    approvals == 1 ? "a wave needs an approval" : approvals + " waves need one");
+                    approvals == 1
+                            ? "a wave needs an approval"
+                            : approvals + " waves need approval");
         }
         reasons.add(
                 policy.maxConcurrent() == 0

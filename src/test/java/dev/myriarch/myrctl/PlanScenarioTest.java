@@ -101,7 +101,8 @@ class PlanScenarioTest {
         assertThat(Fields.number(loss, "agents")).isEqualTo(members).isPositive();
         CommandRun text = run(server, "plan", next.folder().toString());
         assertThat(text.out())
-                .startsWith("! " + members + " agents of windows-hosts keep their configuration");
+                .startsWith("! " + members + " agents of windows-hosts keep their configuration")
+                .doesNotContain("! info");
         assertThat(run(server, "plan", next.folder().toString(), "-o", "markdown").out())
                 .startsWith("<!-- myrctl:plan -->\n");
     }

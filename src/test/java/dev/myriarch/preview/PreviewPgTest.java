@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,6 +72,27 @@ class PreviewPgTest {
             }
         }
         assertThat(started).as("rollouts that were compared").isGreaterThan(STEPS / 6);
+    }
+
+    @Test
+    void theApprovalOfAnEmptyWaveIsAnnouncedWhereItIsAskedFor() {
+        String policy =
+                "waves: [{name: one, count: 1}, {name: few, percent: 10, requireApproval: true},"
+                        + " {name: half, percent: 50}, {name: all, percent: 100}]";
+        try (FleetInDatabase fleet = new FleetInDatabase(policy)) {
+            fleet.activate("r0", variant(0));
+            for (int agent = 0; agent < 4; agent++) {
+                fleet.connect(agent, Map.of());
+                fleet.applied(agent);
+            }
+
+            Preview preview = fleet.previewer().of(fleet.candidate("r1", variant(1)));
+
+            assertThat(preview.fleets().getFirst().rollout().orElseThrow().waves())
+                    .filteredOn(Preview.PlannedWave::requireApproval)
+                    .extracting(Preview.PlannedWave::name)
+                    .containsExactly("half");
+        }
     }
 
     private static void check(
