@@ -126,6 +126,9 @@ class ReleasesScenarioTest {
                     .isEqualTo(1);
 
             assertThat(api.post("/notifications/channels/all/actions/test")).isEqualTo(202);
+            assertThat(api.post("/notifications/channels/nope/actions/test")).isEqualTo(404);
+            Value failed = api.get("/audit?action=notification.test&result=failure");
+            assertThat(ApiClient.text(failed, "items.0.details.error")).contains("nope");
             repository.replace("blueprints/base.yaml", "default: 5s", "default: 6s");
             awaitEvents("rollout.started");
             repository.write("blueprints/broken.yaml", "kind: Blueprint");

@@ -85,6 +85,7 @@ public final class ChannelHandlers {
                 request.attribute(Principal.class)
                         .orElseThrow(() -> new IllegalStateException("nobody is signed in"));
         boolean taken = false;
+        Value.Mapping details = Value.emptyMapping();
         try {
             String answer =
                     notifier.test(
@@ -92,14 +93,13 @@ public final class ChannelHandlers {
             taken = true;
             return ApiResponse.json(
                     202, new ActionAcceptedDto(true, Optional.of(answer)).toValue());
+        } catch (MyriarchException e) {
+            details = Value.ofTexts(Map.of("error", String.valueOf(e.getMessage())));
+            throw e;
         } finally {
             audit.record(
                     AuditAction.TEST_CHANNEL.event(
-                            clock.instant(),
-                            principal.reference(),
-                            name,
-                            taken,
-                            Value.emptyMapping()));
+                            clock.instant(), principal.reference(), name, taken, details));
         }
     }
 }
