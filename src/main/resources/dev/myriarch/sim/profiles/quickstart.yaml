@@ -6,6 +6,9 @@ behavior:
   configApplyDelay: 2s-4s
   restartDuration: 100ms-400ms
   startupDuration: 200ms-1s
+  # For a change that is valid and fails only on the hosts, as README shows it.
+  failConfigsContaining: "0.0.0.0:22"
+  failureReason: port 22 is already in use
 groups:
   - name: broken
     count: 1
