@@ -26,12 +26,12 @@ async function choose(version) {
 }
 
 await open('/fleets/linux-hosts');
-await page.getByLabel('User name').fill(settings.username);
+await page.getByLabel('Username').fill(settings.username);
 await page.getByLabel('Password').fill(settings.password);
 await button('Sign in').click();
 await button('Choose a version').click();
 await shows('Git allows >=0.160.0, <0.170.0');
-await shows('2 breaking changes · 1 of what this fleet uses');
+await shows('2 breaking changes · 1 affecting this fleet');
 assert.equal(await dialog.getByRole('radio').count(), 4, 'the releases inside of the frame');
 assert.equal(
   await dialog.getByRole('radio', { disabled: true }).count(),
@@ -69,11 +69,11 @@ await shows(/0\.163\.0 for linux\/amd64 cannot be fetched/);
 commit('<0.170.0', '<0.163.0');
 await shows('The fleet is on hold.');
 await examine(page, 'version-hold');
-await button('Take the choice back').click();
+await button('Clear selection').click();
 await shows('This is a downgrade.');
 await dialog.getByLabel(/^Reason/).fill('Git knows best');
 await examine(page, 'version-step-back');
-await button('Take it back').click();
+await dialog.getByRole('button', { name: 'Clear selection' }).click();
 await shows(/^declared in Git$/);
 
 await browser.close();
