@@ -106,7 +106,7 @@ export function versionOptions(fleet) {
         isDowngrade: true,
         selectable: false,
         reasonCode: 'downgrade_not_allowed',
-        reason: '0.149.0 is older than 0.149.1, and Git does not allow to go back',
+        reason: '0.149.0 is older than 0.149.1, and Git does not allow downgrades',
       }),
     ],
   };

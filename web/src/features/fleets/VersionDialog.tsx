@@ -1,6 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useNavigate } from 'react-router';
+import { Link, useNavigate } from 'react-router';
 import { post } from '../../shared/api/client';
 import { fleetKeys } from '../../shared/api/queries/fleets';
 import type { VersionOption, VersionOptions } from '../../shared/api/types';
@@ -50,6 +50,9 @@ export function VersionDialog({
           />
         ))}
       </fieldset>
+      {chosen?.known && !chosen.isDowngrade && (
+        <ChangesLink options={options} to={chosen.version} />
+      )}
       {chosen?.isDowngrade && (
         <p>
           <strong>This is a downgrade.</strong> Updaters only go back to the version they ran last.
@@ -57,6 +60,19 @@ export function VersionDialog({
       )}
       <ReasonField required={frame?.requireReason ?? false} value={reason} onChange={setReason} />
     </FormDialog>
+  );
+}
+
+/** Opens beside the dialog, so that the choice and its reason stay. */
+function ChangesLink({ options, to }: { options: VersionOptions; to: string }) {
+  const from = options.target.version;
+  const search = from ? `?${new URLSearchParams({ from })}` : '';
+  return (
+    <p>
+      <Link to={`/releases/${options.distribution}/${to}${search}`} target="_blank">
+        See what changes with {to}
+      </Link>
+    </p>
   );
 }
 
@@ -111,7 +127,9 @@ function Option({
       <span className={styles.facts}>
         {option.selectable ? facts.join(' · ') : option.reason && sentence(option.reason)}
       </span>
-      <span className={styles.agents}>{plural(option.agentsToUpdate, 'collector')}</span>
+      <span className={styles.agents}>
+        {option.selectable && `updates ${plural(option.agentsToUpdate, 'collector')}`}
+      </span>
     </label>
   );
 }

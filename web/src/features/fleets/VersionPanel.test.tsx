@@ -26,6 +26,8 @@ describe('the version of a fleet', () => {
       'disabled',
       true,
     );
+    expect(dialog.queryByText(/\b0 collectors/)).toBeNull();
+    expect(dialog.getByRole('link').getAttribute('href')).toMatch(/0\.150\.0\?from=0\.149\.1$/);
     expect(dialog.getByRole('textbox')).toHaveProperty('required', true);
     fireEvent.change(dialog.getByRole('textbox'), { target: { value: 'a fix' } });
     fireEvent.click(dialog.getByRole('button', { name: 'Update 42 collectors' }));

@@ -8,6 +8,7 @@ import { Button } from '../../shared/ui/Button';
 import { CopyButton } from '../../shared/ui/CopyButton';
 import { Dialog } from '../../shared/ui/Dialog';
 import { FormDialog } from '../../shared/ui/FormDialog';
+import { AbsoluteTime } from '../../shared/ui/Time';
 import { FleetsField, RoleOptions } from './AccessFields';
 import { limitOf, scopeOf } from './access';
 import styles from './People.module.css';
@@ -55,7 +56,7 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
               labels: labelsOf(labels),
               ...(multiplex && { multiplex }),
             });
-      return created.secret;
+      return { secret: created.secret, expiresAt: created.token.expiresAt };
     },
     onSuccess: () => client.invalidateQueries({ queryKey: tokenKeys.all }),
   });
@@ -64,7 +65,12 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
       <Dialog title={`Token ${name}`} open onClose={onClose}>
         <div className={styles.made}>
           <p>Copy it now. You won't be able to see it again.</p>
-          <code className={styles.secret}>{create.data}</code>
+          <code className={styles.secret}>{create.data.secret}</code>
+          {create.data.expiresAt && (
+            <p>
+              It expires on <AbsoluteTime at={create.data.expiresAt} />.
+            </p>
+          )}
           <p>
             {kind === 'api' ? (
               <>
@@ -79,7 +85,7 @@ export function NewTokenDialog({ kind, onClose }: { kind: TokenKind; onClose: ()
             )}
           </p>
           <div>
-            <CopyButton text={create.data} label="Copy the token" word="Copy" />
+            <CopyButton text={create.data.secret} label="Copy the token" word="Copy" />
             <Button variant="primary" onClick={onClose}>
               Done
             </Button>

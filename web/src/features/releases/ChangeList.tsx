@@ -9,7 +9,7 @@ import { FileLink } from '../../shared/ui/FileLink';
 import { Icon } from '../../shared/ui/Icon';
 import styles from './Releases.module.css';
 
-/** Entries of changelogs; those that hit the own collectors say whom and where. */
+/** Entries of changelogs; those that hit the own collectors come first, and say whom and where. */
 export function ChangeList({
   changes,
   showVersion = false,
@@ -17,9 +17,10 @@ export function ChangeList({
   changes: readonly ReleaseChange[];
   showVersion?: boolean;
 }) {
+  const sorted = [...changes].sort((one, other) => other.agents - one.agents);
   return (
     <ul className={styles.changes}>
-      {changes.map((change) => (
+      {sorted.map((change) => (
         <li key={`${change.version} ${change.component} ${change.text}`}>
           <Change change={change} showVersion={showVersion} />
         </li>

@@ -7,6 +7,7 @@ import { Dialog } from '../../shared/ui/Dialog';
 import { DialogForm, ReasonField } from '../../shared/ui/FormDialog';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { useRolloutAction } from './actions';
+import { followers } from './approvals';
 import { Changes } from './Changes';
 import styles from './dialogs.module.css';
 
@@ -38,6 +39,7 @@ function Form({ rollout, onClose }: { rollout: Rollout; onClose: () => void }) {
   const [reason, setReason] = useState('');
   const run = useRolloutAction(rollout, 'approve', onClose);
   const count = rollout.waves[rollout.currentWave]?.counts.total ?? 0;
+  const later = followers(rollout.waves, rollout.currentWave);
   return (
     <DialogForm
       onClose={onClose}
@@ -51,6 +53,12 @@ function Form({ rollout, onClose }: { rollout: Rollout; onClose: () => void }) {
         </p>
         <Hosts rollout={rollout} />
       </div>
+      {later > 0 && (
+        <p>
+          If this wave succeeds, <strong>{plural(later, 'more agent')}</strong> will follow without
+          another approval.
+        </p>
+      )}
       <Changes id={rollout.id} kind={rollout.kind} />
       <ReasonField value={reason} note="shown in the timeline" onChange={setReason} />
     </DialogForm>

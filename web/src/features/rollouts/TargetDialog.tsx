@@ -108,8 +108,8 @@ function Step({ step }: { step: RolloutStep }) {
           ` in ${durationText(Date.parse(finishedAt) - Date.parse(startedAt))}`
         ) : startedAt ? (
           <>
-            {' '}
-            started <Time at={startedAt} />
+            {step.status === 'running' ? ', started ' : ' '}
+            <Time at={startedAt} />
           </>
         ) : null}
       </span>

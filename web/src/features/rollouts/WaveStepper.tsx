@@ -78,7 +78,7 @@ function Failures({ wave: { threshold, counts } }: { wave: RolloutWave }) {
 }
 
 function Gate({ wave }: { wave: RolloutWave }) {
-  if (!wave.requireApproval) return null;
+  if (!wave.requireApproval && !wave.approvedAt) return null;
   return (
     <p className={styles.gate}>
       <Icon name={wave.approvedAt ? 'check' : 'lock'} size={13} />
@@ -87,7 +87,9 @@ function Gate({ wave }: { wave: RolloutWave }) {
           approved by {wave.approvedByName ?? wave.approvedBy} <Time at={wave.approvedAt} />
         </span>
       ) : (
-        <span>needs approval</span>
+        <span>
+          {wave.counts.total === 0 ? 'approval moves to the next wave' : 'needs approval'}
+        </span>
       )}
     </p>
   );

@@ -117,7 +117,7 @@ public final class ChoiceRules {
             refusals.add(
                     new Refusal(
                             Reason.DOWNGRADE_NOT_ALLOWED,
-                            "%s is older than %s, and Git does not allow to go back"
+                            "%s is older than %s, and Git does not allow downgrades"
                                     .formatted(version, state.floor().orElseThrow())));
         }
         if (state.fleet().updates().executor() == Fleet.UpdateExecutor.UPDATER) {

@@ -1,0 +1,11 @@
+type Wave = { requireApproval: boolean; counts: { total: number } };
+
+/** How many agents of later waves follow an approved wave before anybody is asked again. */
+export function followers(waves: readonly Wave[], approved: number): number {
+  let agents = 0;
+  for (const wave of waves.slice(approved + 1)) {
+    if (wave.requireApproval) break;
+    agents += wave.counts.total;
+  }
+  return agents;
+}
