@@ -246,11 +246,7 @@ public final class Download {
 
     private void receive(HttpStream answer, Path file, long have, Progress progress)
             throws IOException {
-        long length =
-                answer.header("Content-Length")
-                        .filter(text -> text.matches("[0-9]{1,18}"))
-                        .map(Long::parseLong)
-                        .orElse(0L);
+        long length = lengthOf(answer).orElse(0L);
         requireSpace(file, have + length);
         byte[] buffer = new byte[1 << 16];
         long size = have;
@@ -306,5 +302,11 @@ public final class Download {
 
     private static long size(Path file) throws IOException {
         return Files.exists(file) ? Files.size(file) : 0;
+    }
+
+    static Optional<Long> lengthOf(HttpStream answer) {
+        return answer.header("Content-Length")
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::parseLong);
     }
 }

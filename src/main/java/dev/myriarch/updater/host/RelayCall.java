@@ -43,6 +43,7 @@ final class RelayCall {
     private final Secret key;
     private long since = System.nanoTime();
     private long received;
+    private long length;
 
     private RelayCall(URI address, String certificate, Secret key) {
         this.address = address;
@@ -94,9 +95,10 @@ final class RelayCall {
                 throw new IOException("it answered " + answer.status());
             }
             // By that it is known whether the disk has room for it.
-            if (answer.header("Content-Length").isEmpty()) {
-                throw new IOException("it does not say how much it sends");
-            }
+            length =
+                    Download.lengthOf(answer)
+                            .orElseThrow(
+                                    () -> new IOException("it does not say how much it sends"));
             since = System.nanoTime();
             idle.run(() -> {
                 receiver.receive(answer, idle);
@@ -133,7 +135,7 @@ final class RelayCall {
         received += bytes;
         long nanos = System.nanoTime() - since;
         if (nanos >= SILENCE.toNanos()) {
-            if (received < RelayRules.LEAST_BYTES_PER_SECOND * SILENCE.toSeconds()) {
+            if (received < leastBytesPerSecond(length) * SILENCE.toSeconds()) {
                 throw new IOException(
                         "it sends only %d KiB a second"
                                 .formatted((received >> 10) / SILENCE.toSeconds()));
@@ -141,6 +143,11 @@ final class RelayCall {
             received = 0;
             since = System.nanoTime();
         }
+    }
+
+    /** A relay that could not finish in time at its pace is left now, not when the time is up. */
+    static long leastBytesPerSecond(long length) {
+        return Math.max(RelayRules.LEAST_BYTES_PER_SECOND, length / WHOLE_TIME.toSeconds());
     }
 
     @Override
