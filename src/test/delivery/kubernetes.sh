@@ -59,7 +59,8 @@ install_server() {
   follow kubernetes.md 2 >installed
   token="{\"token\": \"$(tail -1 installed)\"}"
   sign_in https://myriarch.example.com "$token"
-  refused 401 curl -fsS --json "$token" "$server/api/v1/auth/bootstrap-login"
+  # A used token is no longer a way to sign in at all.
+  refused 404 curl -fsS --json "$token" "$server/api/v1/auth/bootstrap-login"
   sed -n 's/^  \(kubectl\|helm\) /&/p' installed >notes
   prints 3 grep -c . notes
   mentions '^myre_' bash -e notes
