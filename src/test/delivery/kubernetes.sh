@@ -212,7 +212,9 @@ install_server_examples() {
         myriarchd auth list-enrollment-tokens --config /etc/myriarch/config/myriarch.yaml
     fi
     helm -n myriarch test myriarch >/dev/null
-    helm -n myriarch uninstall myriarch --wait --cascade foreground
+    # With --wait, Helm 4.2 now and then gives up at once on a pod that is still stopping.
+    helm -n myriarch uninstall myriarch
+    await "its pods are gone" prints '' server_pods
     ok "$values"
   done
 }
