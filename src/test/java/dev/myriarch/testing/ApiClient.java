@@ -13,7 +13,12 @@ import java.util.Optional;
 
 /** Reads the REST API with a token, as a script of a user would. */
 public final class ApiClient {
-    private final HttpClient client = HttpClient.newHttpClient();
+    /**
+     * Shared, because tests make an ApiClient for each poll: hundreds of idle connections would use
+     * up what the server allows one address, and shut out browsers and agents.
+     */
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+
     private final URI server;
     private final String token;
 
@@ -81,7 +86,7 @@ public final class ApiClient {
 
     private HttpResponse<String> send(HttpRequest request) {
         try {
-            return client.send(request, HttpResponse.BodyHandlers.ofString());
+            return CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new AssertionError("no answer to " + request.uri(), e);
         } catch (InterruptedException e) {
