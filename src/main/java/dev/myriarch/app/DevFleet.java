@@ -1,5 +1,7 @@
 package dev.myriarch.app;
 
+import dev.myriarch.cluster.JobRunner;
+import dev.myriarch.rollout.pg.RolloutStorePg;
 import dev.myriarch.sim.Scenario;
 import dev.myriarch.sim.SimOptions;
 import dev.myriarch.sim.Simulation;
@@ -15,10 +17,12 @@ final class DevFleet implements AutoCloseable {
 
     private final Simulation simulation;
     private final Optional<Thread> story;
+    private final JobRunner updates;
 
-    private DevFleet(Simulation simulation, Optional<Thread> story) {
+    private DevFleet(Simulation simulation, Optional<Thread> story, JobRunner updates) {
         this.simulation = simulation;
         this.story = story;
+        this.updates = updates;
     }
 
     /**
@@ -26,7 +30,8 @@ final class DevFleet implements AutoCloseable {
      *
      * @param server where it listens
      */
-    static Optional<DevFleet> start(DevOptions options, URI server, DevCredentials credentials) {
+    static Optional<DevFleet> start(
+            DevOptions options, URI server, DevCredentials credentials, Core core) {
         if (options.fleet().hosts().isEmpty()) {
             return Optional.empty();
         }
@@ -41,7 +46,9 @@ final class DevFleet implements AutoCloseable {
                                 .withState(options.state().map(folder -> folder.resolve(FILE))));
         Optional<Thread> story =
                 options.scenario().map(scenario -> play(scenario, simulation, target, credentials));
-        return Optional.of(new DevFleet(simulation, story));
+        JobRunner updates = new JobRunner(core.leadership(), (_, _, _) -> {});
+        updates.start(SimulatedUpdates.job(new RolloutStorePg(core.database()), simulation));
+        return Optional.of(new DevFleet(simulation, story, updates));
     }
 
     private static Thread play(
@@ -60,6 +67,7 @@ final class DevFleet implements AutoCloseable {
     @Override
     public void close() {
         story.ifPresent(Thread::interrupt);
+        updates.close();
         simulation.close();
     }
 }

@@ -112,7 +112,7 @@ final class DevServer implements AutoCloseable {
         // A Git server may be away, so the first look at it is the one of the job.
         options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
         new Server(settings, core, components).start(listener);
-        DevFleet.start(options, url, credentials)
+        DevFleet.start(options, url, credentials, core)
                 .ifPresent(fleet -> components.add("simulated agents", fleet));
         return new DevServer(components, url, credentials);
     }

@@ -165,6 +165,16 @@ public final class Simulation implements Stage, AutoCloseable {
         return chosen.size();
     }
 
+    /** Gives hosts, by instance UID, a collector version unless they have it already. */
+    public void install(Map<UUID, String> versions) {
+        for (PlayedHost host : hosts) {
+            String version = versions.get(host.host().uid());
+            if (version != null && !version.equals(host.version())) {
+                host.upgrade(version);
+            }
+        }
+    }
+
     /** Lets something go wrong; returns on how many hosts. */
     int fault(Selection selection, Fault fault) {
         List<PlayedHost> chosen = selected(selection);
