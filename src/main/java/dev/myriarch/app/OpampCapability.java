@@ -1,5 +1,6 @@
 package dev.myriarch.app;
 
+import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.agent.pg.UpdaterLinkStorePg;
 import dev.myriarch.artifact.DownloadAddresses;
 import dev.myriarch.artifact.pg.ArtifactStorePg;
@@ -90,7 +91,10 @@ final class OpampCapability implements Capability {
                         core.stores().repository().rendered(),
                         this::managesBridges,
                         packages(),
-                        new AuditLogPg(core.database()),
+                        core.database()
+                                .transactions(each ->
+                                        new OpampPorts.Audited(
+                                                new AgentStorePg(each), new AuditLogPg(each))),
                         readOnly::isOn),
                 authenticator,
                 core.bus(),

@@ -5,7 +5,8 @@ import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.audit.AuditAction;
-import dev.myriarch.audit.AuditLog;
+import dev.myriarch.audit.AuditEvent;
+import dev.myriarch.base.Transactions;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import java.time.Instant;
@@ -16,12 +17,12 @@ import java.util.Map;
 /** Writes the changes of a decision, and what there is to tell about an agent. Thread-safe. */
 final class ChangeWriter {
     private final AgentStore store;
-    private final AuditLog audit;
+    private final Transactions<OpampPorts.Audited> audited;
     private final String replica;
 
-    ChangeWriter(AgentStore store, AuditLog audit, String replica) {
+    ChangeWriter(AgentStore store, Transactions<OpampPorts.Audited> audited, String replica) {
         this.store = store;
-        this.audit = audit;
+        this.audited = audited;
         this.replica = replica;
     }
 
@@ -84,16 +85,11 @@ final class ChangeWriter {
             String actor,
             AuditAction action,
             Map<String, String> details) {
-        audit.record(action.event(now, actor, id.toString(), false, Value.ofTexts(details)));
-    }
-
-    /** Records in the audit log what happened. */
-    void audit(
-            AgentId id,
-            Instant now,
-            String actor,
-            AuditAction action,
-            Map<String, String> details) {
-        audit.record(action.event(now, actor, id.toString(), true, Value.ofTexts(details)));
+        AuditEvent event = action.event(now, actor, id.toString(), false, Value.ofTexts(details));
+        boolean _ =
+                audited.run(stores -> {
+                    stores.audit().record(event);
+                    return true;
+                });
     }
 }

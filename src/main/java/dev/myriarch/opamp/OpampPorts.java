@@ -13,6 +13,7 @@ import dev.myriarch.assignment.RenderedConfigs;
 import dev.myriarch.audit.AuditLog;
 import dev.myriarch.auth.AgentAuthenticator;
 import dev.myriarch.auth.AgentCredentials;
+import dev.myriarch.base.Transactions;
 import dev.myriarch.cluster.EventBus;
 import dev.myriarch.metrics.MetricRegistry;
 import dev.myriarch.redaction.SecretRedactor;
@@ -45,8 +46,11 @@ public record OpampPorts(
         MetricRegistry metrics,
         InstantSource clock) {
 
+    /** The stores of a change that takes effect only with its audit entry. */
+    public record Audited(AgentStore agents, AuditLog audit) {}
+
     /**
-     * @param audit told what was refused or held back
+     * @param audited for what goes into the audit log
      * @param readOnly whether nothing may be sent now that changes an agent; asked before each
      *     message, so it must not wait
      */
@@ -57,11 +61,11 @@ public record OpampPorts(
             RenderedConfigs rendered,
             BridgePolicy bridges,
             Packages packages,
-            AuditLog audit,
+            Transactions<Audited> audited,
             BooleanSupplier readOnly) {
         Inventory with(RenderedConfigs others) {
             return new Inventory(
-                    store, links, assigner, others, bridges, packages, audit, readOnly);
+                    store, links, assigner, others, bridges, packages, audited, readOnly);
         }
     }
 

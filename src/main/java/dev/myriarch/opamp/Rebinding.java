@@ -1,10 +1,14 @@
 package dev.myriarch.opamp;
 
 import dev.myriarch.agent.Agent;
+import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.audit.AuditAction;
+import dev.myriarch.audit.AuditEvent;
 import dev.myriarch.auth.AgentAuthenticator;
+import dev.myriarch.base.Transactions;
+import dev.myriarch.base.Value;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -19,14 +23,15 @@ final class Rebinding {
     private static final String TOKEN = "token:";
 
     private final AgentAuthenticator authenticator;
-    private final AgentStore store;
-    private final ChangeWriter writer;
+    private final Transactions<OpampPorts.Audited> transactions;
     private final boolean on;
 
-    Rebinding(AgentAuthenticator authenticator, AgentStore store, ChangeWriter writer, boolean on) {
+    Rebinding(
+            AgentAuthenticator authenticator,
+            Transactions<OpampPorts.Audited> transactions,
+            boolean on) {
         this.authenticator = authenticator;
-        this.store = store;
-        this.writer = writer;
+        this.transactions = transactions;
         this.on = on;
     }
 
@@ -38,43 +43,53 @@ final class Rebinding {
             return false;
         }
         String credential = peer.credential().credential();
-        if (!authenticator.ended(Set.of(bound.get())).contains(bound.get())
-                || !bind(agent, peer, now)) {
+        if (!authenticator.ended(Set.of(bound.get())).contains(bound.get())) {
             return false;
         }
         Map<String, String> details = Map.of("from", agent.credential(), "to", credential);
-        writer.audit(agent.id(), now, peer.actor(), AuditAction.REBIND_AGENT, details);
-        writer.event(
-                agent.id(),
-                now,
-                AgentEventType.CREDENTIAL_REBOUND,
-                "moved to another enrollment token, because its own was revoked or has expired",
-                details);
-        return true;
+        AgentEvent event =
+                AgentEventType.CREDENTIAL_REBOUND.event(
+                        agent.id(),
+                        now,
+                        "moved to another enrollment token, because its own was revoked or has expired",
+                        details);
+        AuditEvent entry =
+                AuditAction.REBIND_AGENT.event(
+                        now, peer.actor(), agent.id().toString(), true, Value.ofTexts(details));
+        return bind(agent, peer, event, Optional.of(entry));
     }
 
     /** An administrator released the agent: it belongs to the credential that comes now. */
     boolean bindsReleased(Agent agent, Peer peer, Instant now) {
-        // No hit: another connection was faster, and the next one is checked against it.
-        if (!agent.credential().isEmpty() || !bind(agent, peer, now)) {
-            return false;
-        }
-        writer.event(
-                agent.id(),
-                now,
-                AgentEventType.CREDENTIAL_BOUND,
-                "bound to the credential of this connection",
-                Map.of("credential", peer.credential().credential()));
-        return true;
+        return agent.credential().isEmpty()
+                && bind(
+                        agent,
+                        peer,
+                        AgentEventType.CREDENTIAL_BOUND.event(
+                                agent.id(),
+                                now,
+                                "bound to the credential of this connection",
+                                Map.of("credential", peer.credential().credential())),
+                        Optional.empty());
     }
 
-    private boolean bind(Agent agent, Peer peer, Instant now) {
-        return store.rebind(
-                agent.id(),
-                agent.credential(),
-                peer.credential().credential(),
-                peer.credential().labels(),
-                now);
+    /** False when another connection was faster; the next one is checked against it. */
+    private boolean bind(Agent agent, Peer peer, AgentEvent event, Optional<AuditEvent> entry) {
+        return transactions.run(stores -> {
+            AgentStore agents = stores.agents();
+            boolean isBound =
+                    agents.rebind(
+                            agent.id(),
+                            agent.credential(),
+                            peer.credential().credential(),
+                            peer.credential().labels(),
+                            event.at());
+            if (isBound) {
+                agents.addEvent(event);
+                entry.ifPresent(stores.audit()::record);
+            }
+            return isBound;
+        });
     }
 
     private static Optional<UUID> token(String credential) {

@@ -56,13 +56,15 @@ final class SessionManager {
         this.ports = ports;
         this.store = ports.inventory().store();
         this.sessions = sessions;
-        this.writer = new ChangeWriter(store, ports.inventory().audit(), settings.replica());
+        this.writer = new ChangeWriter(store, ports.inventory().audited(), settings.replica());
         this.failures = new FailureLog(LOG, ports.clock());
         this.mostForOlder = settings.sendTimeout();
         this.presence = new Presence(ports, sessions, writer);
         this.conflicts = new Conflicts(store, writer);
         this.rivals = new Rivals(store, ports.bus(), conflicts, writer, settings.replica());
-        this.rebinding = new Rebinding(ports.authenticator(), store, writer, settings.rebind());
+        this.rebinding =
+                new Rebinding(
+                        ports.authenticator(), ports.inventory().audited(), settings.rebind());
         this.requests =
                 new OperatorRequests(
                         store,

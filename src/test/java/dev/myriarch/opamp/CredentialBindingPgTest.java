@@ -114,6 +114,23 @@ class CredentialBindingPgTest {
     }
 
     @Test
+    void anAgentDoesNotMoveWithoutItsAuditEntry() {
+        assertThat(accepts(desk, FIRST)).isTrue();
+        desk.endedTokens.add(FIRST);
+        desk.database.update(
+                "ALTER TABLE audit_events ADD CONSTRAINT broken CHECK (action <> 'agent.rebind')",
+                _ -> {});
+        try {
+            assertThat(accepts(desk, SECOND)).isFalse();
+        } finally {
+            desk.database.update("ALTER TABLE audit_events DROP CONSTRAINT broken", _ -> {});
+        }
+
+        assertThat(desk.agent(ID).credential()).isEqualTo("token:" + FIRST);
+        assertThat(desk.eventTypes(ID)).doesNotContain("credential_rebound");
+    }
+
+    @Test
     void anAgentTakesTheLabelsOfTheTokenThatItIsBoundTo() {
         assertThat(accepts(desk, FIRST)).isTrue();
         assertThat(desk.agent(ID).description().tokenLabels()).isEqualTo(Map.of("ring", "1"));

@@ -86,7 +86,9 @@ final class Crowd implements AutoCloseable {
                                 rendered,
                                 _ -> false,
                                 StoredPackages.ports(grouped),
-                                new AuditLogPg(grouped),
+                                grouped.transactions(each ->
+                                        new OpampPorts.Audited(
+                                                new AgentStorePg(each), new AuditLogPg(each))),
                                 () -> false),
                         new Anyone(),
                         bus,

@@ -127,7 +127,9 @@ final class Desk implements AutoCloseable {
                                 this::find,
                                 _ -> isBridgeManaged(),
                                 StoredPackages.ports(database),
-                                new AuditLogPg(database),
+                                database.transactions(each ->
+                                        new OpampPorts.Audited(
+                                                new AgentStorePg(each), new AuditLogPg(each))),
                                 () -> readOnly),
                         new Authenticator(),
                         new Bus(),

@@ -98,7 +98,10 @@ final class TestReplica implements AutoCloseable {
                                         hash -> Optional.ofNullable(rendered.get(hash)),
                                         _ -> false,
                                         StoredPackages.ports(database),
-                                        new AuditLogPg(database),
+                                        database.transactions(each ->
+                                                new OpampPorts.Audited(
+                                                        new AgentStorePg(each),
+                                                        new AuditLogPg(each))),
                                         () -> false),
                                 authenticator,
                                 bus,
