@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.testing.Skip;
+import dev.myriarch.yaml.WrittenScalar;
+import dev.myriarch.yaml.YamlException;
 import dev.myriarch.yaml.YamlLimits;
 import dev.myriarch.yaml.YamlReader;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class PublicChartsTest {
     private static final String NEW = "987.654.321";
     private static final Pattern IMAGE = Pattern.compile("(?i).*(tag|image)");
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._:/-]+");
 
     @Test
     void oneLineChangesAndInItOnlyTheVersion() throws IOException {
@@ -32,16 +35,22 @@ class PublicChartsTest {
                 PublicChartsTest.class,
                 "needs charts; scripts/check-merge-requests fetches some");
         long all = 0;
+        int charts = 0;
         try (Stream<Path> files = Files.walk(Path.of(folder))) {
             for (Path file : files.filter(each -> each.endsWith("values.yaml")).sorted().toList()) {
                 String text = Files.readString(file);
                 long changed = changeEach(text);
                 assertThat(changeEach(text.replaceAll("\r?\n", "\r\n"))).isEqualTo(changed);
-                System.out.println(changed + " images changed in " + file);
+                int words = changeWords(text);
+                System.out.printf("%d images and %d words changed in %s%n", changed, words, file);
                 all += changed;
+                charts += changed + words > 0 ? 1 : 0;
             }
         }
         assertThat(all).as("images that were changed").isPositive();
+        assertThat(charts)
+                .as("charts that were changed")
+                .isGreaterThanOrEqualTo(Integer.getInteger("charts.least", 1));
     }
 
     private static long changeEach(String text) {
@@ -66,6 +75,39 @@ class PublicChartsTest {
             return false;
         }
         String after = new String(tag.with(NEW), StandardCharsets.UTF_8);
+        assertOnlyChange(before, after, field, tag.version());
+        return true;
+    }
+
+    /** Many charts name no version, and their other scalars try the same edit. */
+    private static int changeWords(String text) {
+        Map<String, Value> scalars = scalars(text);
+        List<String> fields =
+                scalars.keySet().stream()
+                        .filter(field ->
+                                !field.contains("/")
+                                        && WORD.matcher(Answers.text(scalars, field)).matches())
+                        .limit(10)
+                        .toList();
+        int changed = 0;
+        for (String field : fields) {
+            try {
+                WrittenScalar scalar =
+                        WrittenScalar.find(text.getBytes(StandardCharsets.UTF_8), field);
+                assertOnlyChange(
+                        text,
+                        new String(scalar.with(NEW), StandardCharsets.UTF_8),
+                        field,
+                        scalar.value());
+                changed++;
+            } catch (YamlException refused) {
+                assertThat(refused.located()).contains("alias");
+            }
+        }
+        return changed;
+    }
+
+    private static void assertOnlyChange(String before, String after, String field, String was) {
         String[] old = before.split("\n", -1);
         String[] lines = after.split("\n", -1);
         assertThat(lines).hasSameSizeAs(old);
@@ -83,9 +125,8 @@ class PublicChartsTest {
                                         line.replace(" " + NEW, ""),
                                         line.replace(NEW, "~"),
                                         line.replace(NEW, "null"))
-                                : List.of(line.replace(NEW, tag.version())));
+                                : List.of(line.replace(NEW, was)));
         assertThat(Answers.text(scalars(after), field)).contains(NEW);
-        return true;
     }
 
     /** By their paths, as the reader of whole files sees them. */

@@ -24,6 +24,21 @@ import org.jspecify.annotations.Nullable;
  * @param base address of the API
  */
 record PublishedApi(Value description, String base) {
+    private static final Map<String, Class<? extends Value>> TYPES =
+            Map.of(
+                    "string",
+                    Value.Text.class,
+                    "integer",
+                    Value.Int.class,
+                    "number",
+                    Value.Decimal.class,
+                    "boolean",
+                    Value.Bool.class,
+                    "array",
+                    Value.Sequence.class,
+                    "object",
+                    Value.Mapping.class);
+
     List<String> differences(HttpCall call, HttpAnswer answer) {
         String[] address = call.uri().toString().substring(base.length()).split("\\?", 2);
         Map<String, Value> operation =
@@ -104,7 +119,7 @@ record PublishedApi(Value description, String base) {
                     .min(Comparator.comparingInt(List::size))
                     .orElse(List.of(place + " has no type"));
         }
-        if (!text(schema, "type").equals(type(value))
+        if (!value.getClass().equals(TYPES.get(text(schema, "type")))
                 || (schema.containsKey("enum") && !list(schema, "enum").contains(value))) {
             return List.of(place + " cannot be " + Json.write(value));
         }
@@ -144,17 +159,5 @@ record PublishedApi(Value description, String base) {
 
     private static Map<String, Value> fields(@Nullable Value value) {
         return value == null ? Map.of() : value.entriesOrEmpty();
-    }
-
-    private static String type(Value value) {
-        return switch (value) {
-            case Value.Text _ -> "string";
-            case Value.Int _ -> "integer";
-            case Value.Decimal _ -> "number";
-            case Value.Bool _ -> "boolean";
-            case Value.Null _ -> "null";
-            case Value.Sequence _ -> "array";
-            case Value.Mapping _ -> "object";
-        };
     }
 }
