@@ -6,6 +6,7 @@ import dev.myriarch.artifact.Preparation;
 import dev.myriarch.artifact.Relays;
 import dev.myriarch.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
+import dev.myriarch.audit.pg.DistinctAuditLogPg;
 import dev.myriarch.auth.pg.PrincipalNamesPg;
 import dev.myriarch.base.Span;
 import dev.myriarch.base.UuidV7;
@@ -199,7 +200,7 @@ final class RolloutCapability implements Capability {
                         launching.relays()),
                 secrets,
                 settings.limits(),
-                new AuditLogPg(core.database()),
+                new DistinctAuditLogPg(core.database()),
                 core.clock());
     }
 

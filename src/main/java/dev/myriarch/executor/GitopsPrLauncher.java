@@ -22,8 +22,6 @@ import java.util.function.BooleanSupplier;
  * follow when whatever deploys the repository does.
  */
 final class GitopsPrLauncher implements Launcher {
-    private static final String BACK = "-rollback";
-
     private final GitopsPr settings;
     private final Forge forge;
     private final AuditLog audit;
@@ -44,7 +42,7 @@ final class GitopsPrLauncher implements Launcher {
     @Override
     public Map<AgentId, Answer> start(Batch batch) {
         Batch.Order order = batch.order();
-        String version = version(order.version());
+        String version = plain(order.version());
         Map<AgentId, Answer> answers = new HashMap<>();
         Map<AgentId, String> files = new HashMap<>();
         Map<String, Integer> attempts = new TreeMap<>();
@@ -80,7 +78,7 @@ final class GitopsPrLauncher implements Launcher {
                 new MergeRound(
                         settings,
                         forge,
-                        new Records(order.rollout()),
+                        request -> record(order.rollout(), request),
                         wanted(order, version),
                         clock.instant());
         Answer rest;
@@ -88,7 +86,7 @@ final class GitopsPrLauncher implements Launcher {
             round.run(attempts, reported);
             return round.answers();
         } catch (ForgeBusyException e) {
-            rest = new Answer.Merging(e.text(), e.until(), false);
+            rest = new Answer.Merging(e.text(), e.until());
         } catch (LaunchException e) {
             rest = new Answer.Failed(e.text());
         }
@@ -99,36 +97,23 @@ final class GitopsPrLauncher implements Launcher {
         return answers;
     }
 
-    private static MergeRound.Wanted wanted(Batch.Order order, String version) {
+    private MergeRound.Wanted wanted(Batch.Order order, String version) {
+        if (!order.isBack() && !ImageTag.canBe(version)) {
+            throw new LaunchException(
+                    "the version \"%s\" cannot be the tag of an image".formatted(version));
+        }
         return new MergeRound.Wanted(
-                "%swave-%d%s"
-                        .formatted(
-                                branches(order.rollout()),
-                                order.wave(),
-                                order.isBack() ? BACK : ""),
-                version,
-                "%s the collectors of fleet %s to %s"
-                        .formatted(order.isBack() ? "Take back" : "Update", order.fleet(), version),
+                new WaveBranches(order.rollout(), order.wave(), order.isBack()),
+                order.isBack() ? new EarlierVersions(forge, order)::of : (_, _) -> version,
+                order.isBack()
+                        ? "Roll back the collectors of fleet " + order.fleet()
+                        : "Update the collectors of fleet %s to %s"
+                                .formatted(order.fleet(), version),
                 """
                 Rollout %s, wave %d. Merge this to let the collectors change; the rollout goes on by itself \
                 when they report the version. Close it if they must not.\
                 """
                         .formatted(order.rollout(), order.wave()));
-    }
-
-    /** What the names of all branches of a rollout begin with. */
-    private static String branches(UUID rollout) {
-        return "myriarch/rollout-%s/".formatted(rollout);
-    }
-
-    /** The version to roll back to was reported by the collector, so it is untrusted text. */
-    private static String version(String text) {
-        String version = plain(text);
-        if (!ImageTag.canBe(version)) {
-            throw new LaunchException(
-                    "the version \"%s\" cannot be the tag of an image".formatted(text));
-        }
-        return version;
     }
 
     private static String plain(String version) {
@@ -145,11 +130,9 @@ final class GitopsPrLauncher implements Launcher {
             return;
         }
         try {
-            for (String branch : forge.branches(branches(rollout))) {
-                if (!isBack || !branch.contains(BACK)) {
-                    forge.find(branch)
-                            .filter(request -> request.state() == State.OPEN)
-                            .ifPresent(request -> close(rollout, request));
+            for (String branch : forge.branches(WaveBranches.prefix(rollout))) {
+                if (!isBack || !WaveBranches.leadsBack(branch)) {
+                    forge.find(branch).ifPresent(request -> record(rollout, ended(request)));
                     forge.deleteBranch(branch);
                 }
             }
@@ -158,43 +141,34 @@ final class GitopsPrLauncher implements Launcher {
         }
     }
 
-    private void close(UUID rollout, MergeRequest request) {
+    private MergeRequest ended(MergeRequest request) {
+        if (request.state() != State.OPEN) {
+            return request;
+        }
         forge.close(request, "The rollout does not need this any more.");
-        new Records(rollout).closed(request);
+        return request.closed();
     }
 
-    /** Writes down what became of requests. */
-    private final class Records implements MergeRound.RequestLog {
-        private final UUID rollout;
-
-        Records(UUID rollout) {
-            this.rollout = rollout;
+    /**
+     * No transaction spans the forge and the audit log. So each look records all that has happened
+     * to a request, and the log drops what it has already.
+     */
+    private void record(UUID rollout, MergeRequest request) {
+        record(rollout, AuditAction.OPEN_CHANGE_REQUEST, request);
+        switch (request.state()) {
+            case MERGED -> record(rollout, AuditAction.MERGE_CHANGE_REQUEST, request);
+            case CLOSED -> record(rollout, AuditAction.CLOSE_CHANGE_REQUEST, request);
+            case OPEN -> {}
         }
+    }
 
-        @Override
-        public void opened(MergeRequest request) {
-            record(AuditAction.OPEN_CHANGE_REQUEST, request);
-        }
-
-        @Override
-        public void merged(MergeRequest request) {
-            record(AuditAction.MERGE_CHANGE_REQUEST, request);
-        }
-
-        @Override
-        public void closed(MergeRequest request) {
-            record(AuditAction.CLOSE_CHANGE_REQUEST, request);
-        }
-
-        private void record(AuditAction action, MergeRequest request) {
-            audit.record(
-                    action.event(
-                            clock.instant(),
-                            "system",
-                            rollout.toString(),
-                            true,
-                            Value.ofTexts(
-                                    Map.of("url", request.url(), "branch", request.branch()))));
-        }
+    private void record(UUID rollout, AuditAction action, MergeRequest request) {
+        audit.record(
+                action.event(
+                        clock.instant(),
+                        "system",
+                        rollout.toString(),
+                        true,
+                        Value.ofTexts(Map.of("url", request.url(), "branch", request.branch()))));
     }
 }

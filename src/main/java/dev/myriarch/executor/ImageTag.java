@@ -85,8 +85,8 @@ record ImageTag(WrittenScalar scalar, String before, String version, String afte
         return VERSION.matcher(version).matches();
     }
 
-    /** The file with another version in the same place. */
+    /** The file with another version in the same place; empty lets the chart use its own. */
     byte[] with(String other) {
-        return scalar.with(before + other + after);
+        return other.isEmpty() ? scalar.emptied() : scalar.with(before + other + after);
     }
 }

@@ -58,7 +58,7 @@ public final class Launchers {
             Relays relays) {}
 
     /**
-     * @param audit hears of requests to merge
+     * @param audit hears of merge requests again and again, and has to drop the repeats
      */
     public Launchers(
             ActiveSnapshot snapshot,

@@ -15,16 +15,24 @@ import java.util.regex.Pattern;
  * @param text its description, which names the files that were changed, and for which attempts
  */
 record MergeRequest(long number, String branch, State state, String url, String text) {
-    private static final Pattern MARK =
-            Pattern.compile("<!-- myriarch((?: [0-9a-f]{16}:[0-9]+)*+)");
+    private static final Pattern ENTRY =
+            Pattern.compile(" ([0-9a-f]{16}):([0-9]{1,5}):([0-9A-Za-z.-]*+)(?= )");
 
-    private static final Pattern WHOLE_MARK = Pattern.compile("<!-- myriarch[^>]*-->");
+    private static final Pattern MARK = Pattern.compile("<!-- myriarch[^>]*-->");
 
     enum State {
         OPEN,
         MERGED,
         CLOSED
     }
+
+    /**
+     * What a request does to one file.
+     *
+     * @param attempt the latest that asked for it
+     * @param before the version that the file declared; empty for an empty tag
+     */
+    record Edit(int attempt, String before) {}
 
     MergeRequest {
         Objects.requireNonNull(branch, "branch");
@@ -38,37 +46,37 @@ record MergeRequest(long number, String branch, State state, String url, String 
      * removed, so that a closed request is not opened again and again.
      */
     boolean isFor(String file, int attempt) {
-        Map<String, Integer> attempts = attempts();
-        return attempts.isEmpty() || attempts.getOrDefault(key(file), 0) >= attempt;
+        Map<String, Edit> edits = edits();
+        Edit edit = edits.get(key(file));
+        return edits.isEmpty() || (edit != null && edit.attempt() >= attempt);
     }
 
-    /** The latest attempt for each file. */
-    Map<String, Integer> attempts() {
-        Map<String, Integer> attempts = new TreeMap<>();
+    /** By the {@link #key} of each file. */
+    Map<String, Edit> edits() {
+        Map<String, Edit> edits = new TreeMap<>();
         Matcher mark = MARK.matcher(text);
-        if (mark.find()) {
-            for (String each : mark.group(1).strip().split(" ")) {
-                int colon = each.indexOf(':');
-                if (colon > 0 && each.length() - colon <= 6) {
-                    attempts.put(
-                            each.substring(0, colon), Integer.parseInt(each.substring(colon + 1)));
-                }
-            }
+        Matcher entry = ENTRY.matcher(mark.find() ? mark.group() : "");
+        while (entry.find()) {
+            edits.put(entry.group(1), new Edit(Integer.parseInt(entry.group(2)), entry.group(3)));
         }
-        return attempts;
+        return edits;
     }
 
-    /** The mark in a description that {@link #attempts} finds again; people do not see it. */
-    static String mark(Map<String, Integer> attempts) {
+    /** The mark in a description that {@link #edits} finds again; people do not see it. */
+    static String mark(Map<String, Edit> edits) {
         StringBuilder mark = new StringBuilder("<!-- myriarch");
-        attempts.forEach(
-                (file, attempt) -> mark.append(' ').append(file).append(':').append(attempt));
+        edits.forEach((file, edit) ->
+                mark.append(" " + file + ":" + edit.attempt() + ":" + edit.before()));
         return mark.append(" -->").toString();
     }
 
     /** Its description with another mark, and whatever people wrote there. */
-    String textWith(Map<String, Integer> attempts) {
-        return WHOLE_MARK.matcher(text).replaceFirst(mark(attempts));
+    String textWith(Map<String, Edit> edits) {
+        return MARK.matcher(text).replaceFirst(mark(edits));
+    }
+
+    MergeRequest closed() {
+        return new MergeRequest(number, branch, State.CLOSED, url, text);
     }
 
     /** A file in the mark. */

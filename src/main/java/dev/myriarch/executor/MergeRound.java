@@ -1,5 +1,6 @@
 package dev.myriarch.executor;
 
+import dev.myriarch.executor.MergeRequest.Edit;
 import dev.myriarch.executor.MergeRequest.State;
 import dev.myriarch.gitops.Executor.DeclaredVersion;
 import dev.myriarch.gitops.Executor.GitopsPr;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 
 /**
  * Looks once at the files of a batch and at the requests for them, and asks for what is missing.
@@ -27,42 +30,39 @@ final class MergeRound {
     /** Forges limit how much is written in a minute. */
     private static final int MOST_FILES = 20;
 
-    private static final int MOST_REQUESTS = 50;
-
     /** Of one request: its description names them, and GitHub takes 65,536 characters. */
-    private static final int MOST_FILES_OF_REQUEST = 2_000;
+    private static final int MOST_FILES_OF_REQUEST = 1_500;
 
     private final GitopsPr settings;
     private final DeclaredVersion declared;
     private final Forge forge;
-    private final RequestLog log;
+    private final Consumer<MergeRequest> log;
     private final Wanted wanted;
     private final Instant now;
     private final List<MergeRequest> requests = new ArrayList<>();
     private final Map<String, Answer> answers = new LinkedHashMap<>();
-    private final Map<String, Integer> changes = new TreeMap<>();
+    private final Map<String, Edit> changes = new TreeMap<>();
     private final Set<String> later = new HashSet<>();
     private final Set<String> settled = new HashSet<>();
     private final Set<MergeRequest> ended = new HashSet<>();
 
-    /** Is told when a merge request is opened, merged or closed. */
-    interface RequestLog {
-        void opened(MergeRequest request);
-
-        void merged(MergeRequest request);
-
-        void closed(MergeRequest request);
-    }
-
     /**
-     * @param branch name of the first branch
-     * @param version that the files are to declare
+     * @param version that a file is to declare, given its name and the version that it has
      * @param title of the request
      * @param text of the request, without the mark
      */
-    record Wanted(String branch, String version, String title, String text) {}
+    record Wanted(
+            WaveBranches branches, BinaryOperator<String> version, String title, String text) {}
 
-    MergeRound(GitopsPr settings, Forge forge, RequestLog log, Wanted wanted, Instant now) {
+    /**
+     * @param log is told of each request whenever it is seen
+     */
+    MergeRound(
+            GitopsPr settings,
+            Forge forge,
+            Consumer<MergeRequest> log,
+            Wanted wanted,
+            Instant now) {
         this.settings = settings;
         this.declared = settings.declared();
         this.forge = forge;
@@ -81,24 +81,13 @@ final class MergeRound {
      * @param reported files of collectors that say that they have the version
      */
     void run(Map<String, Integer> attempts, Set<String> reported) {
-        findRequests();
+        requests.addAll(wanted.branches().requests(forge));
+        requests.forEach(log);
         attempts.forEach((file, attempt) -> look(file, attempt, reported.contains(file)));
         requests.forEach(this::tidy);
         if (!changes.isEmpty()) {
             change();
         }
-    }
-
-    private void findRequests() {
-        Optional<MergeRequest> next = forge.find(branch(1));
-        while (next.isPresent() && requests.size() < MOST_REQUESTS) {
-            requests.add(next.get());
-            next = forge.find(branch(requests.size() + 1));
-        }
-    }
-
-    private String branch(int number) {
-        return number == 1 ? wanted.branch() : wanted.branch() + "-" + number;
     }
 
     private void look(String file, int attempt, boolean isReported) {
@@ -117,14 +106,16 @@ final class MergeRound {
             return;
         }
         String version;
+        String goal;
         try {
             version = tag(forge.read(declared.baseBranch(), file)).version();
+            goal = wanted.version().apply(file, version);
         } catch (LaunchException e) {
             answers.put(file, new Answer.Failed("%s: %s".formatted(file, e.text())));
             return;
         }
         own.filter(request -> request.state() != State.OPEN).ifPresent(ended::add);
-        if (version.equals(wanted.version())) {
+        if (version.equals(goal)) {
             settled.add(MergeRequest.key(file));
             answers.put(
                     file,
@@ -133,7 +124,7 @@ final class MergeRound {
                                     .map(MergeRequest::url)
                                     .orElse("")));
         } else if (own.isEmpty()) {
-            changes.put(file, attempt);
+            changes.put(file, new Edit(attempt, version));
         } else {
             answers.put(file, unchanged(own.get(), file, version));
         }
@@ -152,27 +143,22 @@ final class MergeRound {
     }
 
     private Answer merging(MergeRequest request) {
-        return new Answer.Merging("somebody has to merge " + request.url(), now.plus(PAUSE), true);
+        return new Answer.Merging("somebody has to merge " + request.url(), now.plus(PAUSE));
     }
 
     /** Takes away what nobody needs any more. */
     private void tidy(MergeRequest request) {
-        Set<String> files = request.attempts().keySet();
+        Set<String> files = request.edits().keySet();
         if (ended.contains(request)) {
             forge.deleteBranch(request.branch());
-            if (request.state() == State.MERGED) {
-                log.merged(request);
-            } else {
-                log.closed(request);
-            }
         } else if (request.state() == State.OPEN
                 && !files.isEmpty()
                 && settled.containsAll(files)) {
             forge.close(
                     request,
                     "The branch %s has the version already.".formatted(declared.baseBranch()));
+            log.accept(request.closed());
             forge.deleteBranch(request.branch());
-            log.closed(request);
             ended.add(request);
         }
     }
@@ -184,26 +170,26 @@ final class MergeRound {
                         : Optional.of(requests.getLast())
                                 .filter(last -> last.state() == State.OPEN)
                                 .filter(last -> !ended.contains(last))
-                                .filter(last -> last.attempts().size() < MOST_FILES_OF_REQUEST);
-        String branch = open.map(MergeRequest::branch).orElseGet(() -> branch(requests.size() + 1));
+                                .filter(last -> last.edits().size() < MOST_FILES_OF_REQUEST);
+        String branch =
+                open.map(MergeRequest::branch)
+                        .orElseGet(() -> wanted.branches().name(requests.size() + 1));
         if (forge.head(branch).isEmpty()) {
             create(branch);
         }
-        Map<String, Integer> attempts = new TreeMap<>();
-        open.ifPresent(request -> attempts.putAll(request.attempts()));
-        changes.forEach((file, attempt) -> {
-            write(branch, file);
-            attempts.put(MergeRequest.key(file), attempt);
+        Map<String, Edit> edits = new TreeMap<>();
+        open.ifPresent(request -> edits.putAll(request.edits()));
+        changes.forEach((file, edit) -> {
+            write(branch, file, wanted.version().apply(file, edit.before()));
+            edits.put(MergeRequest.key(file), edit);
         });
         MergeRequest request =
-                open.map(each -> described(each, attempts))
-                        .orElseGet(() -> opened(branch, attempts));
+                open.map(each -> described(each, edits)).orElseGet(() -> opened(branch, edits));
         changes.keySet().forEach(file -> answers.put(file, merging(request)));
         Answer soon =
                 new Answer.Merging(
                         "%s gets more files, %d at a time".formatted(request.url(), MOST_FILES),
-                        now.plus(PAUSE),
-                        false);
+                        now.plus(PAUSE));
         later.forEach(file -> answers.put(file, soon));
     }
 
@@ -225,24 +211,24 @@ final class MergeRound {
         }
     }
 
-    private void write(String branch, String file) {
+    private void write(String branch, String file, String version) {
         Forge.Content before = forge.read(branch, file);
         try {
-            write(branch, file, before);
+            write(branch, file, version, before);
         } catch (LaunchException refused) {
             Forge.Content now = forge.read(branch, file);
             if (now.version().equals(before.version())) {
                 throw refused;
             }
-            write(branch, file, now);
+            write(branch, file, version, now);
         }
     }
 
-    private void write(String branch, String file, Forge.Content before) {
+    private void write(String branch, String file, String version, Forge.Content before) {
         ImageTag tag = tag(before);
         // The answer to an earlier call may have been lost.
-        if (!tag.version().equals(wanted.version())) {
-            forge.write(branch, file, before, tag.with(wanted.version()), wanted.title());
+        if (!tag.version().equals(version)) {
+            forge.write(branch, file, before, tag.with(version), wanted.title());
         }
     }
 
@@ -250,30 +236,30 @@ final class MergeRound {
         return ImageTag.read(content.bytes(), declared.field(), declared.format());
     }
 
-    private MergeRequest described(MergeRequest request, Map<String, Integer> attempts) {
-        forge.describe(request, request.textWith(attempts));
+    private MergeRequest described(MergeRequest request, Map<String, Edit> edits) {
+        forge.describe(request, request.textWith(edits));
         return request;
     }
 
-    private MergeRequest opened(String branch, Map<String, Integer> attempts) {
+    private MergeRequest opened(String branch, Map<String, Edit> edits) {
         MergeRequest request;
         try {
-            request = forge.open(proposal(branch, attempts));
+            request = forge.open(proposal(branch, edits));
         } catch (LaunchException refused) {
             return forge.find(branch)
                     .filter(other -> other.state() == State.OPEN)
                     .orElseThrow(() -> refused);
         }
-        log.opened(request);
+        log.accept(request);
         return request;
     }
 
-    private Forge.Proposal proposal(String branch, Map<String, Integer> attempts) {
+    private Forge.Proposal proposal(String branch, Map<String, Edit> edits) {
         return new Forge.Proposal(
                 branch,
                 declared.baseBranch(),
                 wanted.title(),
-                wanted.text() + "\n\n" + MergeRequest.mark(attempts),
+                wanted.text() + "\n\n" + MergeRequest.mark(edits),
                 settings.labels(),
                 settings.reviewers());
     }

@@ -94,7 +94,7 @@ public sealed interface EngineEvent {
         record Started(String reference) implements Answer {}
 
         /**
-         * Not yet, and no mistake: the target is asked for again.
+         * Not yet, and no mistake: the target is asked for again, less often the longer it takes.
          *
          * @param code such as {@link Waiting.Code#ARTIFACT}
          */
@@ -105,10 +105,8 @@ public sealed interface EngineEvent {
          * place among those that change, and is asked for again to hear what became of the request.
          *
          * @param again when to ask
-         * @param isProposed false while it is not known that a request has the change of this
-         *     target: the forge is away, or other files come first
          */
-        record Merging(String reason, Instant again, boolean isProposed) implements Answer {}
+        record Merging(String reason, Instant again) implements Answer {}
 
         record Failed(String message) implements Answer {}
     }

@@ -47,8 +47,8 @@ final class ExecutorSteps {
                 if (!after.equals(target)) {
                     draft.update(each, after);
                 }
-                if (answer instanceof Answer.Merging(String reason, Instant _, boolean _)
-                        && !target.state().message().equals(reason)) {
+                if (answer instanceof Answer.Merging(String reason, Instant _)
+                        && !target.lastAnswer().equals(reason)) {
                     requests.add(reason);
                 }
             }
@@ -190,11 +190,11 @@ final class ExecutorSteps {
                                     target.observations().asked().orElse(calledAt),
                                     reference(reference)),
                             target.observations().started(isIll));
-            case Answer.Later(Waiting.Code code, String reason) ->
+            case Answer.Later later ->
                     target.with(
-                            state.waiting(state.status(), code.text(), reason),
-                            target.observations().notBegun());
-            case Answer.Merging(String reason, Instant again, boolean _) ->
+                            state.waiting(state.status(), later.code().text(), later.reason()),
+                            backedOff(context, target, later));
+            case Answer.Merging(String reason, Instant again) ->
                     target.with(
                             state.waiting(TargetStatus.PENDING, Waiting.Code.MERGE.text(), reason),
                             target.observations().askedAgain(again));
@@ -208,14 +208,23 @@ final class ExecutorSteps {
     private static RolloutTarget sentBack(
             Context context, RolloutTarget target, Answer answer, Instant calledAt) {
         return switch (answer) {
-            case Answer.Merging merging when !merging.isProposed() ->
-                    target.with(target.state(), target.observations().askedAgain(merging.again()));
-            // The way back has a timeout, so nobody has to ask what became of the request.
-            case Answer.Started _, Answer.Merging _ ->
+            case Answer.Merging(String reason, Instant again) ->
+                    target.with(
+                            target.state(),
+                            target.observations()
+                                    .askedAgain(again)
+                                    .deferred(
+                                            new Deferral(
+                                                    Waiting.Code.MERGE,
+                                                    reason,
+                                                    deferredSince(context, target),
+                                                    again)));
+            case Answer.Started _ ->
                     target.with(
                             target.state().returning(),
                             target.observations().returningSince(calledAt));
-            case Answer.Later _ -> target.with(target.state(), target.observations().notBegun());
+            case Answer.Later later ->
+                    target.with(target.state(), backedOff(context, target, later));
             case Answer.Failed(String message) ->
                     target.with(
                             ReturnRules.failed(
@@ -226,6 +235,19 @@ final class ExecutorSteps {
                                     .state(),
                             target.observations().returningSince(calledAt));
         };
+    }
+
+    private static Observations backedOff(
+            Context context, RolloutTarget target, Answer.Later later) {
+        Instant since = deferredSince(context, target);
+        Instant until = Deferral.backOff(since, context.now());
+        return target.observations()
+                .notBegun()
+                .deferred(new Deferral(later.code(), later.reason(), since, until));
+    }
+
+    private static Instant deferredSince(Context context, RolloutTarget target) {
+        return target.observations().deferral().map(Deferral::since).orElse(context.now());
     }
 
     private static Optional<String> reference(String text) {

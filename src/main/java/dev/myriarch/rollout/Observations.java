@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param returningSince when it was sent back to what it had before
  * @param asked since when the executor is asked to change it, and has not answered; whoever leads
  *     next counts it as under way. While a request has to be merged this is when to ask again
+ * @param deferral why the executor has not started it, and when to ask again
  */
 public record Observations(
         boolean wasHealthy,
@@ -29,7 +30,8 @@ public record Observations(
         Before before,
         Optional<Instant> waitingSince,
         Optional<Instant> returningSince,
-        Optional<Instant> asked) {
+        Optional<Instant> asked,
+        Optional<Deferral> deferral) {
     public static final Observations NONE = fresh(Before.WELL, Optional.empty(), Optional.empty());
 
     /** Whose fault it is when an agent does not get along with a change. */
@@ -47,12 +49,20 @@ public record Observations(
         Objects.requireNonNull(waitingSince, "waitingSince");
         Objects.requireNonNull(returningSince, "returningSince");
         Objects.requireNonNull(asked, "asked");
+        Objects.requireNonNull(deferral, "deferral");
     }
 
     private static Observations fresh(
             Before before, Optional<Instant> waitingSince, Optional<Instant> returningSince) {
         return new Observations(
-                false, false, 0, before, waitingSince, returningSince, Optional.empty());
+                false,
+                false,
+                0,
+                before,
+                waitingSince,
+                returningSince,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Of a target that was not started. */
@@ -90,7 +100,14 @@ public record Observations(
         return wasHealthy && !isUnwell
                 ? this
                 : new Observations(
-                        true, false, relapses, before, waitingSince, returningSince, asked);
+                        true,
+                        false,
+                        relapses,
+                        before,
+                        waitingSince,
+                        returningSince,
+                        asked,
+                        deferral);
     }
 
     Observations unwell(boolean isRelapse) {
@@ -103,27 +120,44 @@ public record Observations(
                         before,
                         waitingSince,
                         returningSince,
-                        asked);
+                        asked,
+                        deferral);
     }
 
     /** The executor is about to be asked, perhaps again. */
     Observations asked(Instant at) {
-        return asked.isPresent() ? this : with(Optional.of(at));
+        return asked.isPresent() ? this : with(Optional.of(at), deferral);
     }
 
     /** The executor has begun, and is asked at that time what became of it. */
     Observations askedAgain(Instant at) {
-        return with(Optional.of(at));
+        return with(Optional.of(at), Optional.empty());
     }
 
     /** The executor has not begun. */
     Observations notBegun() {
-        return asked.isEmpty() ? this : with(Optional.empty());
+        return with(Optional.empty(), Optional.empty());
     }
 
-    private Observations with(Optional<Instant> nextAsked) {
+    Observations deferred(Deferral next) {
+        return with(asked, Optional.of(next));
+    }
+
+    /** When the executor may be asked again; empty when it may be asked now. */
+    Optional<Instant> pausedUntil(Instant now) {
+        return deferral.map(Deferral::until).filter(now::isBefore);
+    }
+
+    private Observations with(Optional<Instant> nextAsked, Optional<Deferral> nextDeferral) {
         return new Observations(
-                wasHealthy, isUnwell, relapses, before, waitingSince, returningSince, nextAsked);
+                wasHealthy,
+                isUnwell,
+                relapses,
+                before,
+                waitingSince,
+                returningSince,
+                nextAsked,
+                nextDeferral);
     }
 
     /** The stored form; what is usual is left out. */
@@ -147,6 +181,7 @@ public record Observations(
         waitingSince.ifPresent(at -> entries.put("waitingSince", Value.of(at.toString())));
         returningSince.ifPresent(at -> entries.put("returningSince", Value.of(at.toString())));
         asked.ifPresent(at -> entries.put("asked", Value.of(at.toString())));
+        deferral.ifPresent(each -> entries.put("deferral", each.toValue()));
         return new Value.Mapping(entries);
     }
 
@@ -164,6 +199,7 @@ public record Observations(
                         .orElse(Before.WELL),
                 object.optionalText("waitingSince").map(Instant::parse),
                 object.optionalText("returningSince").map(Instant::parse),
-                object.optionalText("asked").map(Instant::parse));
+                object.optionalText("asked").map(Instant::parse),
+                object.optionalObject("deferral").map(Deferral::of));
     }
 }

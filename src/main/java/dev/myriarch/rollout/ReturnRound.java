@@ -80,8 +80,7 @@ final class ReturnRound {
         }
         if (context.kind() == RolloutKind.VERSION) {
             target.observations()
-                    .asked()
-                    .filter(context.now()::isBefore)
+                    .pausedUntil(context.now())
                     .ifPresentOrElse(
                             draft::wake, () -> updates.add(ExecutorSteps.next(target, true)));
             return target;

@@ -221,4 +221,9 @@ public record RolloutTarget(
                     Optional.empty());
         }
     }
+
+    /** What the executor last said of a target that it has not started. */
+    String lastAnswer() {
+        return observations.deferral().map(Deferral::reason).orElse(state.message());
+    }
 }

@@ -48,10 +48,11 @@ public record RolloutWaiting(
         for (int wave = 0; wave < view.rollout().waves().size(); wave++) {
             waves.add(wave(context, wave, holds, targets));
         }
-        return new RolloutWaiting(rollout(context, waves), waves, targets);
+        return new RolloutWaiting(rollout(context, waves, targets), waves, targets);
     }
 
-    private static Optional<Waiting> rollout(Context context, List<Optional<Waiting>> waves) {
+    private static Optional<Waiting> rollout(
+            Context context, List<Optional<Waiting>> waves, Map<AgentId, Waiting> targets) {
         Rollout.State state = context.rollout().state();
         if (!context.surroundings().hasLeader()) {
             return Optional.of(WaitingTexts.leader(state));
@@ -62,7 +63,11 @@ public record RolloutWaiting(
         return switch (state.status()) {
             case PAUSED, FAILED -> Optional.of(WaitingTexts.operator(state));
             case PENDING, RUNNING, WAITING_APPROVAL -> waves.get(state.currentWave());
-            case ROLLING_BACK, COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> Optional.empty();
+            case ROLLING_BACK ->
+                    targets.values().stream()
+                            .filter(each -> each.code() == Waiting.Code.MERGE)
+                            .min(Comparator.comparing(Waiting::since).thenComparing(Waiting::text));
+            case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> Optional.empty();
         };
     }
 

@@ -95,10 +95,17 @@ final class Starts {
         RolloutTarget target = view.target();
         switch (draft.context().kind()) {
             case CONFIG -> offer(view, agent);
+            // It keeps its slot during a pause, or the whole wave would be asked for in turn.
             case VERSION ->
-                    updates.computeIfAbsent(target.wave(), _ -> new ArrayList<>())
-                            .add(ExecutorSteps.next(target, false));
+                    target.observations()
+                            .pausedUntil(draft.context().now())
+                            .ifPresentOrElse(draft::wake, () -> ask(target));
         }
+    }
+
+    private void ask(RolloutTarget target) {
+        updates.computeIfAbsent(target.wave(), _ -> new ArrayList<>())
+                .add(ExecutorSteps.next(target, false));
     }
 
     static boolean isWaiting(RolloutTarget target) {

@@ -59,6 +59,10 @@ final class TargetHolds {
     private static Optional<Hold> hold(Context context, Slots slots, TargetView view) {
         RolloutTarget target = view.target();
         boolean isBack = context.rollout().state().status() == RolloutStatus.ROLLING_BACK;
+        Optional<Deferral> deferral = target.observations().deferral();
+        if (isBack && ReturnRules.isDue(target) && deferral.isPresent()) {
+            return deferral.map(each -> Hold.open(each.code(), each.since()));
+        }
         Optional<Verdict> verdict =
                 switch (target.state().status()) {
                     case PENDING, WAITING_WINDOW -> Optional.of(waiting(context, slots, view));

@@ -64,7 +64,7 @@ final class WaitingTexts {
     }
 
     private static String reason(TargetView view, String otherwise) {
-        String message = view.target().state().message();
+        String message = view.target().lastAnswer();
         return message.isEmpty() ? otherwise : message;
     }
 

@@ -70,6 +70,12 @@ public final class WrittenScalar {
         return (before + other + after).getBytes(StandardCharsets.UTF_8);
     }
 
+    /** The file with an empty text there. */
+    public byte[] emptied() {
+        boolean isQuoted = before.endsWith("\"") || before.endsWith("'");
+        return (before + (isQuoted ? "" : "\"\"") + after).getBytes(StandardCharsets.UTF_8);
+    }
+
     private record Found(ScalarEvent event, Map<String, String> beside) {}
 
     /**

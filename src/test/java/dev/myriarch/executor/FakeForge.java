@@ -88,6 +88,12 @@ final class FakeForge implements Caller {
         change(number, request.text(), state);
     }
 
+    /** Somebody edits the description of a request. */
+    synchronized void describe(int number, UnaryOperator<String> edit) {
+        Request old = requests.get(number - 1);
+        change(number, edit.apply(old.text()), old.state());
+    }
+
     private void change(int number, String text, String state) {
         Request old = requests.get(number - 1);
         requests.set(number - 1, new Request(number, old.branch(), old.title(), text, state));
@@ -174,7 +180,7 @@ final class FakeForge implements Caller {
             case "GET /installation" -> json(200, "{\"id\": 12}");
             case "POST /app/installations/12/access_tokens" -> json(201, "{\"token\": \"given\"}");
             case "POST /git/refs" ->
-                    branch(body.text("ref").replace("refs/heads/", ""), body.text("sha"));
+                    branch(body.text("ref").replace("refs/heads/", ""), body.text("sha"), true);
             case "POST /pulls" ->
                     open(body.text("head"), body.text("title"), body.text("body"), true);
             default -> asked.endsWith("/labels") ? json(200, "[]") : json(201, "{}");
@@ -214,14 +220,16 @@ final class FakeForge implements Caller {
             return edit(found.get(), body.optionalText("description"), state, false);
         }
         return switch (asked) {
-            case "POST /repository/branches" -> branch(body.text("branch"), body.text("ref"));
+            case "POST /repository/branches" ->
+                    branch(body.text("branch"), body.text("ref"), false);
             case "POST /merge_requests" ->
                     open(
                             body.text("source_branch"),
                             body.text("title"),
                             body.text("description"),
                             false);
-            default -> json(201, "{}");
+            case "GET /users?username=ada" -> json(200, "[{\"id\": 7}]");
+            default -> json(asked.matches("POST /merge_requests/[0-9]+/notes") ? 201 : 404, "{}");
         };
     }
 
@@ -233,10 +241,10 @@ final class FakeForge implements Caller {
                         .toList());
     }
 
-    private HttpAnswer branch(String name, String from) {
+    private HttpAnswer branch(String name, String from, boolean isGithub) {
         return branches.putIfAbsent(name, new HashMap<>(files(from))) == null
                 ? json(201, "{}")
-                : json(422, "{\"message\": \"Reference already exists\"}");
+                : refusal(isGithub ? 422 : 400, "the branch exists already");
     }
 
     private HttpAnswer read(String branch, String file, String version) {

@@ -134,36 +134,120 @@ class GitopsPrRolloutPgTest {
         assertThat(forge.requests()).isEmpty();
     }
 
-    @Test
-    void theWayBackIsARequestToo() {
-        start("github", 1);
-        awaitMessage("host-1", "pull/1");
-        forge.end(1, "merged");
+    @ParameterizedTest
+    @ValueSource(strings = {"github", "gitlab"})
+    void aRollbackIsARequestThatIsFollowedToItsEnd(String provider) {
+        update(provider, 1);
+        Request back = rollBack();
+        assertThat(back.branch()).endsWith("/wave-0-rollback");
+        assertThat(forge.file(back.branch(), file(1))).isEqualTo(VALUES.formatted("0.149.0"));
+
+        // Neither the timeout nor the collector ends it while the file has the new version.
+        lab.clock().advance(Duration.ofHours(1));
+        lab.report(1, "0.149.0");
+        lookAgain();
+        assertThat(lab.listedWaiting().orElseThrow().text())
+                .startsWith("somebody has to merge")
+                .endsWith("/2");
+
+        forge.end(2, "merged");
         later();
+        lab.await("the end", each -> each.state().status() == RolloutStatus.ROLLED_BACK);
+        assertThat(forge.branches()).containsExactly("main");
+        assertThat(audited()).containsExactly("opened", "merged", "opened", "merged");
+        assertThat(lab.rollouts().events(lab.newest().orElseThrow().id(), Long.MAX_VALUE, 100))
+                .filteredOn(each -> each.event().type().equals("merge_awaited"))
+                .hasSize(2);
+    }
+
+    @Test
+    void aCollectorThatLiesCannotChooseWhatASharedFileGoesBackTo() {
+        declare("github", file(1));
+        lab.report(1, "0.149.0");
+        lab.report(2, "0.100.0");
+        lab.run();
+        merge(2);
+
+        Request back = rollBack();
+
+        assertThat(forge.file(back.branch(), file(1))).isEqualTo(VALUES.formatted("0.149.0"));
+        assertThat(back.toString()).doesNotContain("0.100.0");
+    }
+
+    @Test
+    void aFileThatTheRolloutDidNotChangeIsChangedBackByHand() {
+        forge.commit("main", file(1), VALUES.formatted("0.149.1"));
+        start("github", 1);
         lab.awaitStates("host-1 in_progress");
-        lab.report(1, "0.149.1");
-        lab.awaitStates("host-1 verifying");
 
         lab.act(OperatorAction.ROLLBACK);
-        Await.until(
-                "the request",
-                Duration.ofSeconds(30),
-                () -> {
-                    lab.leader().runner().tick();
-                    return forge.requests().size() == 2;
-                });
-        Request back = forge.requests().getLast();
-        assertThat(back.branch()).endsWith("/wave-0-rollback");
-        assertThat(forge.file(back.branch(), "host-1/values.yaml"))
-                .isEqualTo(VALUES.formatted("0.149.0"));
-        forge.end(2, "merged");
-        lab.report(1, "0.149.0");
+        lab.await("the failure", each -> each.state().status() == RolloutStatus.FAILED);
+        assertThat(target("host-1").state().message()).contains(file(1), "back by hand");
+
+        forge.commit("main", file(1), VALUES.formatted("0.149.0"));
+        lab.act(OperatorAction.ROLLBACK);
         lab.await("the end", each -> each.state().status() == RolloutStatus.ROLLED_BACK);
+        assertThat(forge.requests()).isEmpty();
+    }
+
+    @Test
+    void anEmptyTagIsEmptyAgainAfterARollback() {
+        forge.commit("main", file(1), VALUES.formatted(""));
+        forge.commit("main", file(2), "image: {tag: ~}");
+        start("github", 2);
+        merge(2);
+
+        Request back = rollBack();
+
+        assertThat(forge.file(back.branch(), file(1))).isEqualTo(VALUES.formatted(""));
+        assertThat(forge.file(back.branch(), file(2))).isEqualTo("image: {tag: \"\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'<!--.*-->', ''", ":0.149.0, :latest"})
+    void aRollbackTakesNoVersionFromADamagedDescription(String part, String replacement) {
+        update("github", 1);
+        forge.describe(1, text -> text.replaceAll(part, replacement));
+
+        lab.act(OperatorAction.ROLLBACK);
+
+        awaitMessage("host-1", "change it back by hand");
+        assertThat(forge.requests()).hasSize(1);
+    }
+
+    @Test
+    void aRollbackThatIsAbortedTakesItsRequestBack() {
+        update("github", 1);
+        rollBack();
+
+        lab.act(OperatorAction.ABORT);
+
+        lab.await("the clean-up", _ -> forge.branches().equals(List.of("main")));
+        assertThat(audited()).containsExactly("opened", "merged", "opened", "closed");
+    }
+
+    @Test
+    void aRequestWhoseAnswerWasLostIsAuditedOnce() {
+        forge.lie(body -> {
+            if (body.contains("html_url")) {
+                throw new ForgeBusyException("the answer was lost", VersionLab.NOW.plusSeconds(30));
+            }
+            return body;
+        });
+        start("github", 1);
+        awaitEvent("the answer was lost");
+        assertThat(audited()).isEmpty();
+
+        forge.lie(body -> body);
+        lookAgain();
+        lookAgain();
+
+        assertThat(audited()).containsExactly("opened");
     }
 
     @Test
     void theWayBackWaitsForAForgeThatIsAway() {
-        startWithoutRequest(1);
+        update("github", 1);
         forge.answer(Optional.of(FakeForge.json(503, "")));
         int calls = forge.calls().size();
 
@@ -177,39 +261,35 @@ class GitopsPrRolloutPgTest {
 
         forge.answer(Optional.empty());
         lab.clock().advance(Duration.ofMinutes(1));
-        awaitEvent("somebody has to merge");
+        awaitEvent("pull/2");
     }
 
     @Test
     void theWayBackIsAskedForAgainAfterItsRequestWasClosed() {
-        startWithoutRequest(1);
-        lab.act(OperatorAction.ROLLBACK);
-        awaitEvent("pull/1");
-        forge.end(1, "closed");
-        lab.clock().advance(Duration.ofHours(1));
-        lab.awaitStates("host-1 failed");
+        update("github", 1);
+        rollBack();
+        forge.end(2, "closed");
+        later();
+        lab.await("the failure", each -> each.state().status() == RolloutStatus.FAILED);
+        assertThat(target("host-1").state().message()).contains("closed without a merge");
 
-        lab.act(OperatorAction.ROLLBACK);
-
-        awaitEvent("somebody has to merge https://github.example.com/o/r/pull/2");
+        assertThat(rollBack().branch()).endsWith("/wave-0-rollback-2");
     }
 
     @Test
     void theWayBackGetsAllFilesOfALargeWave() {
-        startWithoutRequest(21);
+        update("github", 21);
 
-        lab.act(OperatorAction.ROLLBACK);
-        awaitEvent("gets more files");
+        String branch = rollBack().branch();
+        awaitEvent("pull/2 gets more files");
         later();
-
-        String branch = forge.requests().getFirst().branch();
         lab.await(
                 "all files",
                 _ ->
                         IntStream.rangeClosed(1, 21)
                                 .allMatch(host ->
                                         forge.file(branch, file(host)).contains("0.149.0")));
-        assertThat(forge.requests()).hasSize(1);
+        assertThat(forge.requests()).hasSize(2);
     }
 
     @ParameterizedTest
@@ -350,12 +430,48 @@ class GitopsPrRolloutPgTest {
         return "host-%d/values.yaml".formatted(host);
     }
 
-    /** Their files have the version already. */
-    private void startWithoutRequest(int collectors) {
+    private List<String> audited() {
+        String prefix = "rollout.change_request.";
+        return lab.audit().stream()
+                .filter(each -> each.startsWith(prefix))
+                .map(each -> each.substring(prefix.length()))
+                .toList();
+    }
+
+    private Request rollBack() {
+        int before = forge.requests().size();
+        lab.act(OperatorAction.ROLLBACK);
+        lab.await(
+                "the request",
+                each ->
+                        forge.requests().size() > before
+                                && !lab.leader().calls().isBusy(each.id()));
+        return forge.requests().getLast();
+    }
+
+    private void lookAgain() {
+        int before = forge.calls().size();
+        later();
+        lab.await(
+                "another look",
+                each -> forge.calls().size() > before && !lab.leader().calls().isBusy(each.id()));
+    }
+
+    /** The collectors get the new version, each by a file of its own. */
+    private void update(String provider, int collectors) {
         for (int host = 1; host <= collectors; host++) {
-            forge.commit("main", file(host), VALUES.formatted("0.149.1"));
+            forge.commit("main", file(host), VALUES.formatted("0.149.0"));
         }
-        start("github", collectors);
+        start(provider, collectors);
+        merge(collectors);
+    }
+
+    private void merge(int collectors) {
+        awaitEvent("somebody has to merge");
+        // A large wave gets its other files.
+        lookAgain();
+        forge.end(1, "merged");
+        later();
         lab.await("the start of all", rollout -> rollout.counts().inProgress() == collectors);
         IntStream.rangeClosed(1, collectors).forEach(host -> lab.report(host, "0.149.1"));
     }
@@ -379,6 +495,14 @@ class GitopsPrRolloutPgTest {
     }
 
     private void start(String provider, int collectors) {
+        declare(provider, "[[ attr \"host.name\" ]]/values.yaml");
+        for (int number = 1; number <= collectors; number++) {
+            lab.report(number, "0.149.0");
+        }
+        lab.run();
+    }
+
+    private void declare(String provider, String path) {
         lab.apply(
                 "r1",
                 "0.149.1",
@@ -390,17 +514,15 @@ class GitopsPrRolloutPgTest {
                   provider: %s
                   apiUrl: %s
                   repository: o/r
-                  path: '[[ attr "host.name" ]]/values.yaml'
+                  path: '%s'
                   field: image.tag
                   labels: [collectors]
+                  reviewers: [ada]
                   tokenEnv: MYRIARCH_EXEC_FORGE
                 """
                         .formatted(
                                 provider,
-                                provider.equals("github") ? FakeForge.GITHUB : FakeForge.GITLAB));
-        for (int number = 1; number <= collectors; number++) {
-            lab.report(number, "0.149.0");
-        }
-        lab.run();
+                                provider.equals("github") ? FakeForge.GITHUB : FakeForge.GITLAB,
+                                path));
     }
 }

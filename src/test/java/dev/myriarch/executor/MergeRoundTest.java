@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What one look at a forge costs, and what it finds; the forge is a fake. */
 class MergeRoundTest {
-    private static final String BRANCH = "myriarch/rollout-1/wave-0";
+    private static final WaveBranches BRANCHES = new WaveBranches(new UUID(0, 1), 0, false);
+    private static final String BRANCH = BRANCHES.name(1);
 
     private final Map<String, Integer> files = new TreeMap<>();
 
@@ -53,17 +55,8 @@ class MergeRoundTest {
                 new MergeRound(
                         settings,
                         isGithub ? new GithubForge(calls, "o/r") : new GitlabForge(calls, "o/r"),
-                        new MergeRound.RequestLog() {
-                            @Override
-                            public void opened(MergeRequest request) {}
-
-                            @Override
-                            public void merged(MergeRequest request) {}
-
-                            @Override
-                            public void closed(MergeRequest request) {}
-                        },
-                        new MergeRound.Wanted(BRANCH, "0.150.0", "title", "text"),
+                        _ -> {},
+                        new MergeRound.Wanted(BRANCHES, (_, _) -> "0.150.0", "title", "text"),
                         VersionLab.NOW);
         round.run(files, Set.of());
         return round.answers();

@@ -16,6 +16,7 @@ import dev.myriarch.assignment.VersionFit;
 import dev.myriarch.assignment.pg.AssignmentStorePg;
 import dev.myriarch.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
+import dev.myriarch.audit.pg.DistinctAuditLogPg;
 import dev.myriarch.base.Transactions;
 import dev.myriarch.base.UuidV7;
 import dev.myriarch.base.Value;
@@ -145,7 +146,7 @@ public final class VersionLab implements AutoCloseable {
                                         new Relays.Rule(true, Set.of()))),
                         secrets,
                         new Launchers.Limits(hosts, USUAL, LIMIT, Duration.ofSeconds(5)),
-                        new AuditLogPg(database()),
+                        new DistinctAuditLogPg(database()),
                         clock);
         RolloutRunner[] made = new RolloutRunner[1];
         ExecutorCalls calls =

@@ -21,6 +21,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A version on its way to hosts with updaters: the executor is asked, and answers later. */
 class VersionRolloutTest {
@@ -140,12 +142,37 @@ class VersionRolloutTest {
                 .containsOnly(tuple(Waiting.Code.ARTIFACT, "12 of 112 MB"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPackageThatTakesLongIsAskedForTwiceAMinute(boolean isBack) {
+        if (isBack) {
+            started().request(OperatorAction.ROLLBACK);
+        }
+
+        assertThat(callsWhileDeferred(120)).isBetween(10, 20);
+        assertThat(callsWhileDeferred(600)).isEqualTo(20);
+    }
+
+    private int callsWhileDeferred(int seconds) {
+        int calls = 0;
+        for (int second = 0; second < seconds; second++) {
+            lab.effects.clear();
+            lab.now = lab.now.plusSeconds(1);
+            lab.tick();
+            if (lab.effects.stream().anyMatch(Effect.StartUpdates.class::isInstance)) {
+                answer(_ -> new Answer.Later(Waiting.Code.ARTIFACT, "not there yet"));
+                calls++;
+            }
+        }
+        return calls;
+    }
+
     /** People take their time, and a collector that is being replaced is gone for a moment. */
     @Test
     void whileARequestHasToBeMergedItsTargetsKeepTheirPlaces() {
         lab.tick();
         Instant again = lab.now.plus(Duration.ofHours(1));
-        answer(_ -> new Answer.Merging("somebody has to merge it", again, true));
+        answer(_ -> new Answer.Merging("somebody has to merge it", again));
         assertThat(RolloutWaiting.of(lab.view(RolloutLab.TICK), lab.now).targets().values())
                 .extracting(Waiting::code, Waiting::text, Waiting::until)
                 .containsOnly(
@@ -165,7 +192,7 @@ class VersionRolloutTest {
     @Test
     void aRequestThatNobodyNeedsAnyMoreIsTakenBack() {
         lab.tick();
-        answer(_ -> new Answer.Merging("somebody has to merge it", lab.now.plusSeconds(30), true));
+        answer(_ -> new Answer.Merging("somebody has to merge it", lab.now.plusSeconds(30)));
         lab.delete(0).tick();
         assertThat(cancelled()).containsExactly(RolloutLab.id(0));
         lab.request(OperatorAction.ABORT);

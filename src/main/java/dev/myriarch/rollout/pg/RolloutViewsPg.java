@@ -83,14 +83,15 @@ public final class RolloutViewsPg implements RolloutViews {
     @Override
     public RolloutView listed(Rollout rollout, Surroundings around) {
         PolicySnapshot policy = PolicyJson.read(rollout.policy());
-        boolean mayBeHeld =
-                rollout.change().kind() == RolloutKind.VERSION
-                        && rollout.state().status() == RolloutStatus.RUNNING
+        boolean isBack = rollout.state().status() == RolloutStatus.ROLLING_BACK;
+        boolean isStill =
+                rollout.state().status() == RolloutStatus.RUNNING
                         && rollout.counts().of(TargetStatus.IN_PROGRESS) == 0;
+        boolean mayBeHeld = rollout.change().kind() == RolloutKind.VERSION && (isBack || isStill);
         List<TargetView> targets =
                 mayBeHeld
                         ? database.list(
-                                ViewSql.HELD_BY_EXECUTOR,
+                                isBack ? ViewSql.AWAITING_MERGE_BACK : ViewSql.HELD_BY_EXECUTOR,
                                 parameters ->
                                         AgentViewRow.bind(parameters, policy)
                                                 .uuid(rollout.id().uuid())

@@ -76,6 +76,14 @@ final class ViewSql {
                     + IN_ORDER
                     + " LIMIT 1";
 
+    /** During a rollback the target's reason says why it failed, so the wait is noted beside it. */
+    static final String AWAITING_MERGE_BACK =
+            TARGETS_AND_UPDATERS
+                    + " AND t.wave <= ? AND t.status NOT IN ('skipped', 'cancelled')"
+                    + " AND t.observations -> 'deferral' ->> 'code' = 'merge'"
+                    + IN_ORDER
+                    + " LIMIT 1";
+
     static final String ZONES =
             """
             SELECT COALESCE(a.identifying ->> ?::text, a.non_identifying ->> ?::text,

@@ -9,6 +9,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.Change;
 import dev.myriarch.rollout.Decision;
+import dev.myriarch.rollout.Deferral;
 import dev.myriarch.rollout.Effect;
 import dev.myriarch.rollout.Observations;
 import dev.myriarch.rollout.Rollout;
@@ -27,6 +28,7 @@ import dev.myriarch.rollout.RolloutStore.TargetQuery;
 import dev.myriarch.rollout.RolloutStore.TargetSort;
 import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.TargetStatus;
+import dev.myriarch.rollout.Waiting;
 import dev.myriarch.rollout.WaveStatus;
 import dev.myriarch.system.pg.KeyValueStorePg;
 import dev.myriarch.testing.TestDatabase;
@@ -293,7 +295,9 @@ class RolloutStorePgTest {
                         Observations.Before.UNWELL,
                         Optional.of(NOW),
                         Optional.of(NOW),
-                        Optional.of(NOW));
+                        Optional.of(NOW),
+                        Optional.of(
+                                new Deferral(Waiting.Code.MERGE, "why", NOW, NOW.plusSeconds(30))));
 
         assertThat(write(new RolloutChange.UpdateTarget(read.with(read.state(), seen)))).isTrue();
 

@@ -112,7 +112,8 @@ enum PlantedMistake implements Mind {
                     Observations.Before.WELL,
                     real.waitingSince(),
                     real.returningSince(),
-                    real.asked());
+                    real.asked(),
+                    real.deferral());
         }
     },
     SHORTENS_THE_HEALTH_WAIT {

@@ -1,0 +1,48 @@
+package dev.myriarch.executor;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * What files declared before a rollout, as its requests noted it. A rollback restores this and not
+ * what collectors reported: they share files, and one of them could choose the version of all.
+ * Confined to one call.
+ */
+final class EarlierVersions {
+    private final Forge forge;
+    private final Batch.Order order;
+    private final Map<String, String> byKey = new HashMap<>();
+    private int wavesRead;
+
+    EarlierVersions(Forge forge, Batch.Order order) {
+        this.forge = forge;
+        this.order = order;
+    }
+
+    /**
+     * Empty for a tag that was empty.
+     *
+     * @param declared the version that the file has now
+     * @throws LaunchException when no request of the rollout says it
+     */
+    String of(String file, String declared) {
+        String key = MergeRequest.key(file);
+        while (!byKey.containsKey(key) && wavesRead <= order.wave()) {
+            for (MergeRequest request :
+                    new WaveBranches(order.rollout(), wavesRead, false).requests(forge)) {
+                request.edits().forEach((each, edit) -> byKey.putIfAbsent(each, edit.before()));
+            }
+            wavesRead++;
+        }
+        String before = byKey.get(key);
+        if (before != null && (before.isEmpty() || ImageTag.canBe(before))) {
+            return before;
+        }
+        if (declared.equals(order.version())) {
+            // Somebody changed it back by hand, so nothing will be written.
+            return declared;
+        }
+        throw new LaunchException(
+                "no request of this rollout says what it declared before; change it back by hand");
+    }
+}
