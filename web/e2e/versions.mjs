@@ -64,7 +64,7 @@ await shows('0.161.0 → 0.162.0');
 await button('Choose a version').click();
 await choose('0.163.0');
 await open('/fleets/linux-hosts');
-await shows(/0\.163\.0 for linux\/amd64 cannot be fetched/);
+await shows(/0\.163\.0 for linux\/amd64 could not be fetched/);
 
 commit('<0.170.0', '<0.163.0');
 await shows('The fleet is on hold.');

@@ -172,7 +172,7 @@ export function fakeChannels() {
       lastEvent: 'release.breaking',
       lastAt: ago(DAY),
       failingSince: ago(2 * DAY),
-      problem: 'tickets.example.org does not take connections on port 443',
+      problem: 'tickets.example.org is not accepting connections on port 443',
     },
   ];
 }

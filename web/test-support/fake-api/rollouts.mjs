@@ -286,7 +286,7 @@ export function fakeRollouts() {
       minutes: 45,
       waiting: {
         code: 'operator',
-        text: 'the check volume of the wave canary failed: ratio 0.49 is not >= 0.8',
+        text: 'check volume in wave canary failed: ratio 0.49 is not >= 0.8',
         since: ago(27 * MINUTE),
         next: 'an operator resumes, rolls back or aborts',
       },

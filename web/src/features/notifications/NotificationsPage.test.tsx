@@ -8,7 +8,7 @@ import NotificationsPage from './NotificationsPage';
 it('says which channel fails and why, and sends a test', async () => {
   const api = await startApi();
   renderPage(<NotificationsPage />, '/notifications');
-  await screen.findByText(/does not take connections on port 443/);
+  await screen.findByText(/is not accepting connections on port 443/);
   expect(screen.getByText('Working')).toBeDefined();
   fireEvent.click(await usableButton('Send a test to on-call'));
   await screen.findByText('the receiver answered 200 ok');

@@ -48,7 +48,7 @@ describe('the page of a rollout', () => {
   it('begins with the check that stopped it', async () => {
     await startApi();
     show(CHECK_FAILED);
-    const title = 'The check volume of the wave canary failed: ratio 0.49 is not >= 0.8';
+    const title = 'Check volume in wave canary failed: ratio 0.49 is not >= 0.8';
     await screen.findByText(title);
     screen.getByText('Check failed');
     const checks = within(screen.getByRole('list', { name: 'Checks for wave canary' }));

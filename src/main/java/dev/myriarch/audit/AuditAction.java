@@ -54,7 +54,7 @@ public enum AuditAction {
     CLOSE_CHANGE_REQUEST(
             "rollout.change_request.closed",
             "rollout",
-            "Such a request was closed without a merge, by somebody or because it is not needed."),
+            "Such a request was closed without merging, by somebody or because it is not needed."),
     SELECT_VERSION(
             "fleet.version.select",
             "fleet",

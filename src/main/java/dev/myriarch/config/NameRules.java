@@ -65,7 +65,7 @@ final class NameRules {
         try {
             Pattern _ = Pattern.compile(pattern);
         } catch (PatternSyntaxException e) {
-            problems.add(path, "is no regular expression: " + e.getDescription());
+            problems.add(path, "is not a valid regular expression: " + e.getDescription());
             return;
         }
         problems.addIf(

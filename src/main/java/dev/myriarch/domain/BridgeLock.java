@@ -39,7 +39,7 @@ public final class BridgeLock {
         addMode(modes, identifying);
         addMode(modes, nonIdentifying);
         if (modes.size() > 1) {
-            return Optional.of("the Bridge reports contradicting modes; it stays locked");
+            return Optional.of("the Bridge reports conflicting modes; it stays locked");
         }
         String mode = modes.isEmpty() ? "" : modes.iterator().next();
         if (!mode.equals(STANDALONE)) {

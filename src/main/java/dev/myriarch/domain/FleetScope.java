@@ -87,7 +87,7 @@ public record FleetScope(Optional<Set<String>> seen, Optional<Set<String>> chang
      */
     public void requireChange(String fleet) {
         if (!changes(fleet)) {
-            throw refusal(fleet.isEmpty() ? "what belongs to no fleet" : "the fleet " + fleet);
+            throw refusal(fleet.isEmpty() ? "anything outside a fleet" : "the fleet " + fleet);
         }
     }
 
@@ -109,7 +109,7 @@ public record FleetScope(Optional<Set<String>> seen, Optional<Set<String>> chang
     public String words() {
         return changed.map(fleets ->
                         fleets.isEmpty()
-                                ? "you may change no fleet"
+                                ? "you may not change any fleet"
                                 : "you may change " + String.join(", ", fleets) + " only")
                 .orElse("you may change all fleets");
     }

@@ -13,35 +13,35 @@ import java.util.Optional;
 public enum IssueCode {
     YAML_SYNTAX(
             Weight.ERROR,
-            "The file is no YAML in UTF-8, has a key twice, or is nested too deep.",
+            "The file is not valid UTF-8 YAML, has a duplicate key, or is nested too deeply.",
             """
             spec:
             \tconfig: {}        # a tab as indentation
             """,
-            "Look at the line and column. Indent with spaces, write each key once, save the file as"
-                    + " UTF-8, and put text with special characters in quotes."),
+            "Check the line and column. Indent with spaces, write each key once, save the file as UTF-8,"
+                    + " and put text with special characters in quotes."),
     UNKNOWN_FIELD(
             Weight.ERROR,
-            "The kind has no field of this name.",
+            "This kind of object has no such field.",
             """
             kind: Fleet
             spec:
               blueprnt: linux-host
             """,
-            "Correct the name; the message names the nearest one that exists. A typing mistake must"
-                    + " not pass as a field that is silently ignored."),
+            "Correct the name; the message suggests the closest match. Unknown fields are errors so that"
+                    + " typos are not silently ignored."),
     INVALID_NAME(
             Weight.ERROR,
-            "A name does not have the form that names have.",
+            "A name is not valid.",
             """
             metadata:
               name: Linux_Hosts
             """,
-            "Objects are named with 1 to 63 of a-z, 0-9 and -, without - at either end. Parameters"
-                    + " are named with letters, digits and _, beginning with a letter."),
+            "Object names have 1 to 63 characters from a-z, 0-9 and -, with no - at either end."
+                    + " Parameter names start with a letter and contain letters, digits and _."),
     DUPLICATE_OBJECT(
             Weight.ERROR,
-            "Two objects of one kind have the same name.",
+            "Two objects of the same kind have the same name.",
             """
             kind: Fleet
             metadata: {name: linux-hosts}   # also in another file
@@ -49,51 +49,50 @@ public enum IssueCode {
             "Rename or delete one of them; the message says where the other one is."),
     INVALID_FIELD(
             Weight.BOTH,
-            "A field has the wrong type, or a value that is not accepted.",
+            "A field has the wrong type or an invalid value.",
             """
             kind: Fleet
             spec:
               priority: high       # must be an integer
             """,
-            "Write what the message asks for. Selectors, parameters, policies and executors have"
-                    + " codes of their own. As a warning: a path of remove is written with dots."),
+            "Change the value as the message describes. Selectors, parameters, policies and executors"
+                    + " have their own codes. As a warning: a remove path uses dots instead of ::."),
     MISSING_FIELD(
             Weight.BOTH,
-            "A field or a block that is required is not there.",
+            "A required field or block is missing.",
             """
             kind: Fleet
             spec: {}             # which blueprint?
             """,
-            "Add the field that the message names. As a warning: an executor is set, but no version"
-                    + " that it could bring out, or a file is empty."),
+            "Add the field named in the message. As a warning: an executor is set without a version to"
+                    + " roll out, or a file is empty."),
     UNKNOWN_API_VERSION(
             Weight.ERROR,
-            "The document is written for another version of the format.",
+            "The document uses an unsupported apiVersion.",
             "apiVersion: myriarch.dev/v2",
-            "Write apiVersion: myriarch.dev/v1alpha1, or use a release that knows the version."),
+            "Set apiVersion: myriarch.dev/v1alpha1, or use a release that supports the version."),
     UNKNOWN_KIND(
             Weight.ERROR,
-            "There is no kind of object with this name.",
+            "The object kind is unknown.",
             "kind: Flet",
-            "Correct the name; the message has the kinds that there are."),
+            "Correct the name; the message lists the valid kinds."),
     SELECTOR_INVALID(
             Weight.ERROR,
-            "A selector has a wrong operator, key, value or pattern.",
+            "A selector has an invalid operator, key, value or pattern.",
             """
             selector:
               matchExpressions:
                 - {key: os.type, operator: Between, values: [a]}
             """,
-            "Operators are In, NotIn, Exists, DoesNotExist and Glob. Exists and DoesNotExist take"
-                    + " no values, the others at least one. match of an inventory names at least one"
-                    + " attribute, and no labels."),
+            "Operators are In, NotIn, Exists, DoesNotExist and Glob. Exists and DoesNotExist take no"
+                    + " values, the others at least one. An inventory's match needs at least one attribute and"
+                    + " cannot use labels."),
     NOT_REGULAR_FILE(
             Weight.ERROR,
-            "The repository holds a symbolic link, a submodule, a file in Git LFS or a special"
-                    + " file.",
+            "The repository contains a symbolic link, a submodule, a file in Git LFS or a special file.",
             "fleets/linux.yaml -> /etc/fleets/linux.yaml",
             "Put the file itself into the repository. Links are not followed, so that a repository"
-                    + " cannot show files of the server."),
+                    + " cannot expose files on the server."),
     FILE_TOO_LARGE(
             Weight.ERROR,
             "A file is larger than 4 MiB.",
@@ -101,46 +100,45 @@ public enum IssueCode {
             "Split the objects over several files."),
     TOO_MANY_FILES(
             Weight.ERROR,
-            "The repository has more files than are read.",
+            "The repository has too many files.",
             "2,001 YAML files, or 100,000 files of any kind",
             "Put several objects into one file, separated by ---, or point the server at a folder"
                     + " that holds only these objects."),
     REPOSITORY_TOO_LARGE(
             Weight.ERROR,
-            "All YAML files together are larger than 64 MiB.",
+            "The YAML files total more than 64 MiB.",
             "blueprints/ and inventory/ with 70 MiB",
             "Remove what is not needed, or point the server at a folder that holds only these"
                     + " objects."),
     REPOSITORY_TOO_COMPLEX(
             Weight.ERROR,
-            "The objects have too many values, folders are nested too deep, or fleets and samples"
-                    + " give too many renderings.",
-            "400 sample agents that each of 300 fleets selects",
-            "Keep one sample for each kind of agent; more of the same show nothing new."),
+            "The objects have too many values, folders are nested too deeply, or fleets and samples"
+                    + " produce too many renderings.",
+            "400 sample agents, each matched by 300 fleets",
+            "Keep one sample for each kind of agent; duplicates add nothing."),
     TIME_BUDGET_EXCEEDED(
             Weight.ERROR,
-            "The check took longer than it may.",
+            "Validation timed out.",
             "[[ range ]] over long lists in a blueprint that many samples use",
             "Make templates simpler, or keep fewer samples."),
     SYNC_FAILED(
             Weight.ERROR,
-            "The server could not finish with a revision, for a reason of its own.",
-            "the check of this revision ended with StackOverflowError",
-            "Look into the log of the leader, and report what it says: no revision should do this."
-                    + " Until then, undo what the revision changed."),
+            "The server hit an internal error while processing a revision.",
+            "validating this revision failed with StackOverflowError",
+            "This is a bug: please report it with the error from the leader's log. In the meantime,"
+                    + " revert the change."),
     CONFIRMATION_NEEDED(
             Weight.ERROR,
-            "The revision deletes all fleets, takes more than half of the agents out of theirs, or"
-                    + " moves more than 50 agents to other fleets. Where policies ask for the approval"
-                    + " of another person: it moves any agent, or takes such an approval away.",
+            "The revision deletes all fleets, leaves more than half of the agents without a fleet, or"
+                    + " moves more than 50 agents to other fleets. Where policies require second-person approval,"
+                    + " moving any agent or removing that requirement also counts.",
             "fleets/linux.yaml is empty",
             "If it is an accident, such as an emptied file, correct it in the repository. If it is"
-                    + " meant, an administrator confirms the revision on the GitOps page or with POST"
-                    + " /gitops/actions/confirm. myrctl does not know the agents, and reports this"
-                    + " never."),
+                    + " intended, an administrator confirms the revision on the GitOps page or with POST"
+                    + " /gitops/actions/confirm. myrctl does not know the agents, so it never reports this."),
     BLUEPRINT_NOT_FOUND(
             Weight.ERROR,
-            "A fleet or a blueprint names a blueprint that does not exist.",
+            "A fleet or a blueprint references a blueprint that does not exist.",
             """
             kind: Fleet
             spec:
@@ -149,22 +147,22 @@ public enum IssueCode {
             "Correct the name, or add the blueprint in the same change."),
     POLICY_NOT_FOUND(
             Weight.ERROR,
-            "A fleet names a rollout policy that does not exist.",
+            "A fleet references a rollout policy that does not exist.",
             """
             kind: Fleet
             spec:
               rollout: {configPolicy: carefull}
             """,
-            "Correct the name, or add the RolloutPolicy. The policy default always exists."),
+            "Correct the name, or add the RolloutPolicy. The policy named default always exists."),
     EXECUTOR_NOT_FOUND(
             Weight.ERROR,
-            "A fleet names an executor that does not exist, or names none where it must.",
+            "A fleet's executor reference is missing or points to an executor that does not exist.",
             """
             kind: Fleet
             spec:
               update: {executor: webhook}   # executorRef is missing
             """,
-            "Set update.executorRef to the name of an Executor of this repository."),
+            "Set update.executorRef to the name of an Executor in this repository."),
     EXTENDS_CYCLE(
             Weight.ERROR,
             "A blueprint extends itself, directly or through others.",
@@ -173,15 +171,15 @@ public enum IssueCode {
             metadata: {name: base}
             spec: {extends: linux-host}     # which extends base
             """,
-            "Let the root of the chain extend nothing. The message shows the way around."),
+            "Remove extends from the root blueprint. The message shows the cycle."),
     PARAMETER_TYPE_CONFLICT(
             Weight.ERROR,
-            "A blueprint declares a parameter of its parent again, with another type.",
+            "A blueprint redeclares an inherited parameter with a different type.",
             """
             parameters:
               - {name: batchSize, type: string}   # the parent says int
             """,
-            "Keep the type of the parent, or use another name."),
+            "Keep the parent's type, or use a different name."),
     MISSING_PARAMETER(
             Weight.ERROR,
             "A required parameter has no value for an agent.",
@@ -189,11 +187,10 @@ public enum IssueCode {
             parameters:
               - {name: siteId, type: string, required: true, fromAttribute: site.id}
             """,
-            "Set it in the fleet or the inventory, give it a default, or let the sample agent have"
-                    + " the attribute."),
+            "Set it in the fleet or the inventory, give it a default, or add the attribute to the sample agent."),
     UNKNOWN_PARAMETER(
             Weight.BOTH,
-            "Somebody sets a parameter that the blueprint does not declare.",
+            "A value is set for a parameter that the blueprint does not declare.",
             """
             kind: Fleet
             spec:
@@ -203,27 +200,27 @@ public enum IssueCode {
                     + " because one entry may serve fleets with different blueprints."),
     INVALID_PARAMETER(
             Weight.ERROR,
-            "A blueprint declares a parameter that cannot work.",
+            "A parameter declaration is invalid.",
             """
             parameters:
               - {name: port, type: int, default: eighty}
             """,
-            "Names are letters, digits and _, beginning with a letter, and each is declared once."
-                    + " The default and the entries of enum have the declared type, only strings have a"
-                    + " pattern, only numbers bounds."),
+            "Names must be unique, start with a letter and contain only letters, digits and _. The"
+                    + " default and enum values must have the declared type. Only strings can have a pattern, and"
+                    + " only numbers can have bounds."),
     INVALID_PARAMETER_VALUE(
             Weight.ERROR,
-            "The value of a parameter does not have the declared type, or is not accepted.",
+            "A parameter value has the wrong type or is not allowed.",
             """
             kind: Fleet
             spec:
               parameters: {memoryLimitPercent: 95}     # the blueprint says max: 90
             """,
-            "Give a value of the type that enum, pattern, min and max accept. Values in YAML need"
-                    + " the right type: \"5\" in quotes is no int."),
+            "Use a value of the declared type that satisfies enum, pattern, min and max. Values in YAML"
+                    + " need the right type: \"5\" in quotes is not an int."),
     WHEN_NOT_BOOL(
             Weight.ERROR,
-            "The condition of a fragment is not one expression that gives true or false.",
+            "A fragment's condition is not a single expression that returns true or false.",
             """
             fragments:
               - name: logs
@@ -232,104 +229,102 @@ public enum IssueCode {
             "Compare: [[ gt (len .params.logPaths) 0 ]]."),
     INVALID_CONFIG_KEY(
             Weight.ERROR,
-            "A key of the configuration contains ::, which the collector takes for a separator.",
+            "A configuration key contains ::, which the collector treats as a separator.",
             """
             config:
               receivers::otlp: {}
             """,
-            "Nest the keys: receivers, and below it otlp."),
+            "Nest the keys: put otlp under receivers."),
     TEMPLATE_SYNTAX(
             Weight.BOTH,
-            "A template cannot be read, or uses what templates may not.",
+            "A template has a syntax error or uses an unsupported feature.",
             """
             endpoint: "[[ .params.endpoint "
             """,
-            "Close every [[ with ]], and use the functions of the reference. The condition of a"
-                    + " fragment is exactly one expression. Text that needs two brackets before a"
-                    + " word writes them [[ \"[[\" ]]. As a warning: a template stands between braces,"
-                    + " which are no delimiters here."),
+            "Close every [[ with ]], and use only documented functions. A fragment's condition must be"
+                    + " exactly one expression. For literal brackets, write [[ \"[[\" ]]. As a warning: a template"
+                    + " uses braces, which are not delimiters here."),
     TEMPLATE_ERROR(
             Weight.ERROR,
             "A template expression cannot be evaluated.",
             """
             endpoint: "https://[[ .params.hosts ]]/"    # hosts is a list
             """,
-            "Look at the message for the expression. Lists and maps do not turn into text by"
-                    + " themselves (use join, toJson or str), attributes that may be missing need"
-                    + " attrOr, and parameters must be declared."),
+            "The message shows the expression. Lists and maps are not converted to text automatically"
+                    + " (use join, toJson or str), attributes that may be missing need attrOr, and parameters must"
+                    + " be declared."),
     UNQUOTED_TEMPLATE(
             Weight.ERROR,
-            "A value begins with [[ without quotes, so YAML reads a list in a list.",
+            "An unquoted value starts with [[, so YAML parses it as a nested list.",
             """
             limit_percentage: [[ .params.memoryLimitPercent ]]
             """,
             "Put the value in quotes: \"[[ .params.memoryLimitPercent ]]\". It keeps its type."),
     WAVE_INVALID(
             Weight.ERROR,
-            "A wave of a rollout policy is not sound.",
+            "A wave in a rollout policy is invalid.",
             """
             waves:
               - {name: canary, percent: 50}
               - {name: half, percent: 50}     # not above the wave before
             """,
-            "Give each wave its own name and one of selector, percent and count. Percents and"
-                    + " counts are those of all agents up to this wave, so they grow."),
+            "Give each wave its own name and one of selector, percent and count. Percents and counts are"
+                    + " cumulative, so they must increase."),
     CHECK_INVALID(
             Weight.ERROR,
-            "A check of a wave is not sound.",
+            "A wave check is invalid.",
             """
             checks:
               - name: refused
                 prometheus: {url: "https://prometheus.example.com", query: "sum(rate(refused[5m]))"}
                 passWhen: "refused is low"
             """,
-            "Give each check of a wave its own name and one of prometheus and pipeline. A check of"
-                    + " prometheus has passWhen, such as \"value <= 0.1\"; [[ hosts ]] and [[ others"
-                    + " ]] stand in double quotes in its query. Secrets are named, not written."),
+            "Give each check in a wave its own name and one of prometheus and pipeline. A prometheus"
+                    + " check needs passWhen, such as \"value <= 0.1\"; [[ hosts ]] and [[ others ]] must be in"
+                    + " double quotes in its query. Reference secrets by name; never put them in Git."),
     WINDOW_INVALID(
             Weight.ERROR,
-            "A maintenance window or a freeze has a wrong day, time or zone.",
+            "A maintenance window or a freeze has an invalid day, time or zone.",
             """
             maintenanceWindows:
               - {days: [Funday], start: "22:00", end: "04:00"}
             """,
-            "Days are Mon to Sun, times are HH:MM in quotes, the zone is agent or a name of the"
-                    + " IANA database such as Europe/Berlin. A freeze that comes once has from and to"
-                    + " as YYYY-MM-DDTHH:MM."),
+            "Days are Mon to Sun, times are HH:MM in quotes, the zone is agent or an IANA time zone such"
+                    + " as Europe/Berlin. A one-time freeze has from and to as YYYY-MM-DDTHH:MM."),
     POLICY_INVALID(
             Weight.ERROR,
-            "A rollout policy has a value that is not accepted.",
+            "A rollout policy has an invalid value.",
             """
             kind: RolloutPolicy
             spec: {defaultTimezone: CEST}
             """,
-            "Numbers and durations are not negative, onFailure is pause or rollback, and zones are"
-                    + " those of the IANA database, such as Europe/Berlin or UTC."),
+            "Numbers and durations must not be negative, onFailure is pause or rollback, and zones are"
+                    + " IANA time zones, such as Europe/Berlin or UTC."),
     EXECUTOR_INVALID(
             Weight.BOTH,
-            "An executor is not sound, or is not what the fleet wants.",
+            "An executor is invalid, or is not the type that the fleet expects.",
             """
             kind: Executor
             spec:
               type: webhook
               webhook: {url: "https://user:pass@ci.example.com"}
             """,
-            "Give the block of its type an address without credentials, and name the environment"
-                    + " variable or the file of the server that holds the secret. As a warning: the"
-                    + " fleet names an Executor where none is used."),
+            "In the block for its type, set a URL without credentials, and name the environment variable"
+                    + " or file on the server that holds the secret. As a warning: the fleet references an"
+                    + " Executor that it does not use."),
     SELECTION_INVALID(
             Weight.BOTH,
-            "The frame in which the UI may choose a version is not sound.",
+            "The settings for choosing a version in the UI are invalid.",
             """
             update:
               executor: updater
               selection: {enabled: true}    # which versions?
             """,
-            "Set exactly one of versionRange and versions, an executor, and keep collector.version"
-                    + " inside. As a warning: versions are given, but enabled is false."),
+            "Set exactly one of versionRange and versions, set an executor, and keep collector.version"
+                    + " within the allowed versions. As a warning: versions are given, but enabled is false."),
     FLEET_AMBIGUOUS(
             Weight.WARNING,
-            "Several fleets of equal priority select a sample agent, so it gets none of them.",
+            "Several fleets of equal priority match a sample agent, so it joins none of them.",
             """
             kind: Fleet
             metadata: {name: all-linux}
@@ -337,11 +332,11 @@ public enum IssueCode {
               priority: 0                    # as has linux-hosts
               selector: {matchAttributes: {os.type: linux}}
             """,
-            "Give the fleets different priorities, or let their selectors exclude each other."
-                    + " myrctl match shows which fleets take an agent."),
+            "Give the fleets different priorities, or make their selectors mutually exclusive. myrctl"
+                    + " match shows which fleets match an agent."),
     SAMPLE_UNASSIGNED(
             Weight.WARNING,
-            "No fleet selects a sample agent.",
+            "No fleet matches a sample agent.",
             """
             kind: SampleAgent
             spec:
@@ -350,24 +345,23 @@ public enum IssueCode {
             "Widen a selector, or delete the sample. myrctl match shows which condition fails."),
     BRIDGE_SELECTED(
             Weight.WARNING,
-            "A fleet also selects the OpAMP Bridge of the OpenTelemetry Operator.",
+            "A fleet also matches the OpAMP Bridge of the OpenTelemetry Operator.",
             """
             kind: Fleet
             spec:
               selector: {}
             """,
-            "Select on what a Bridge does not report, such as os.type. A fleet that is meant for"
-                    + " Bridges in standalone mode sets bridge.manage: true."),
+            "Select on an attribute that a Bridge does not report, such as os.type. A fleet that is"
+                    + " meant for Bridges in standalone mode sets bridge.manage: true."),
     CONFIG_INVALID_TOPLEVEL(
             Weight.ERROR,
-            "The rendered configuration has a section that the collector does not know, or one of"
-                    + " the wrong form.",
+            "The rendered configuration has an unknown or malformed section.",
             """
             config:
               reciever:
                 otlp: {}
             """,
-            "There are receivers, processors, exporters, connectors, extensions and service."),
+            "Valid sections are receivers, processors, exporters, connectors, extensions and service."),
     INVALID_COMPONENT_ID(
             Weight.ERROR,
             "A component id does not have the form type or type/name, or is used twice.",
@@ -379,15 +373,15 @@ public enum IssueCode {
                     + " receiver."),
     INVALID_PIPELINE(
             Weight.ERROR,
-            "A pipeline is missing, has a wrong name, or is not complete.",
+            "A pipeline is missing, has an invalid name, or is incomplete.",
             """
             service:
               pipelines:
                 log: {receivers: [otlp], exporters: [debug]}
             """,
-            "Pipelines are traces, metrics, logs or profiles, with an optional /name. Each has at"
-                    + " least one receiver and one exporter; a connector ends one and begins"
-                    + " another. As a remark: a pipeline of profiles needs a feature gate."),
+            "Pipelines are traces, metrics, logs or profiles, with an optional /name. Each has at least"
+                    + " one receiver and one exporter; a connector ends one and starts another. As a remark: a"
+                    + " profiles pipeline needs a feature gate."),
     UNDEFINED_COMPONENT(
             Weight.ERROR,
             "A pipeline or service.extensions names a component that the configuration does not"
@@ -401,7 +395,7 @@ public enum IssueCode {
             "Define the component in its section, or correct the id. remove may have deleted it."),
     UNKNOWN_COMPONENT(
             Weight.BOTH,
-            "The collector of the agent does not contain a component type.",
+            "The agent's collector does not include a component type.",
             """
             receivers:
               journald: {}                   # not in this distribution
@@ -411,12 +405,12 @@ public enum IssueCode {
                     + " As a warning: the collector lists the component only under its old name."),
     DEPRECATED_COMPONENT(
             Weight.WARNING,
-            "A component is written with a name that the collector has replaced.",
+            "A component uses a deprecated name.",
             """
             exporters:
               otlphttp: {}                   # now otlp_http
             """,
-            "Use the new name as soon as all collectors of the fleet know it."),
+            "Use the new name as soon as all collectors in the fleet support it."),
     UNUSED_COMPONENT(
             Weight.WARNING,
             "The configuration defines a component that nothing uses.",
@@ -428,7 +422,7 @@ public enum IssueCode {
                     + " remove."),
     ENV_SYNTAX(
             Weight.WARNING,
-            "A reference to the environment of the collector looks mistyped.",
+            "An environment variable reference looks mistyped.",
             """
             endpoint: ${env:GATEWAY            # the brace is not closed
             """,
@@ -440,54 +434,53 @@ public enum IssueCode {
             "Shorten lists, or split the fleet so that each agent gets only its part."),
     UNKNOWN_COMPONENT_FIELD(
             Weight.WARNING,
-            "A component has no setting with this name in the release of the collector.",
+            "A component has no such setting in this collector version.",
             """
             processors:
               memory_limiter:
                 check_intervall: 1s            # meant: check_interval
             """,
             "Correct the name, or move the setting to where the message says it belongs. Collectors"
-                    + " refuse settings that they do not know."),
+                    + " reject unknown settings."),
     MISSING_COMPONENT_FIELD(
             Weight.WARNING,
-            "A component lacks a setting without which it does not start.",
+            "A component is missing a required setting.",
             """
             processors:
               memory_limiter:                  # which limit?
                 check_interval: 1s
             """,
-            "Add the setting that the message names. The collector refuses the whole configuration"
-                    + " otherwise."),
+            "Add the setting named in the message. Otherwise the collector rejects the whole configuration."),
     COMPONENT_FIELD_TYPE(
             Weight.WARNING,
-            "A setting of a component has a value of a kind that it does not take.",
+            "A component setting has the wrong type.",
             """
             processors:
               batch:
                 timeout: quickly               # no duration
             """,
-            "Write a value of the kind that the message names, such as 5s for a duration."),
+            "Use the type named in the message, such as 5s for a duration."),
     UNSUPPORTED_SIGNAL(
             Weight.BOTH,
-            "A component stands in a pipeline of a signal that it does not handle.",
+            "A component is used in a pipeline for a signal that it does not support.",
             """
             service:
               pipelines:
                 metrics:
                   receivers: [file_log]        # gives logs only
             """,
-            "Use the component in a pipeline of one of the signals that the message names."),
+            "Move the component to a pipeline for one of the signals listed in the message."),
     UNCHECKED_SETTINGS(
             Weight.INFO,
-            "The settings of these components are not checked: nothing describes them for the"
-                    + " release of the collector, or the release is not known.",
+            "These components' settings were not checked: there is no schema for this collector version,"
+                    + " or the version is unknown.",
             """
             kind: SampleAgent
             spec:
               collectorVersion: 0.120.0        # no description is that old
             """,
-            "Nothing is wrong. Where collectorVersion is missing, state the release that the agent"
-                    + " runs; otherwise look at the settings of these components with more care.");
+            "Nothing is wrong. If collectorVersion is missing, set it to the version that the agent"
+                    + " runs; otherwise review these settings by hand.");
 
     private final Weight weight;
     private final String meaning;

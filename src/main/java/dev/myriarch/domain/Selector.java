@@ -81,7 +81,7 @@ public record Selector(Map<String, String> matchAttributes, List<Condition> matc
         NOT_IN("NotIn", "is none of"),
         EXISTS("Exists", "is set"),
         DOES_NOT_EXIST("DoesNotExist", "is not set"),
-        GLOB("Glob", "is like one of");
+        GLOB("Glob", "matches one of");
 
         private final String text;
         private final String phrase;

@@ -59,12 +59,12 @@ final class Answers {
         try {
             content = Base64.getDecoder().decode(text(fields, "content").replaceAll("\\s", ""));
         } catch (IllegalArgumentException e) {
-            throw new LaunchException("the content of %s is no base64".formatted(file), e);
+            throw new LaunchException("the content of %s is not valid base64".formatted(file), e);
         }
         if (fields.get("size") instanceof Value.Int(BigInteger size)
                 && !size.equals(BigInteger.valueOf(content.length))) {
             throw new LaunchException(
-                    "%s has %s bytes, and %d of them came".formatted(file, size, content.length));
+                    "%s has %s bytes, but %d were received".formatted(file, size, content.length));
         }
         return content;
     }

@@ -75,7 +75,7 @@ final class AwxLauncher implements Launcher {
                 answers.put(
                         update.agent(),
                         new Answer.Failed(
-                                "the attribute %s is no plain host name, so AWX gets no limit for it"
+                                "attribute %s is not a plain host name, so it cannot be used as an AWX limit"
                                         .formatted(awx.limitAttribute())));
             }
         }
@@ -97,7 +97,7 @@ final class AwxLauncher implements Launcher {
     }
 
     private String groupNotHost(String name) {
-        return "the attribute %s says %s, which is a group of the AWX inventory; the job would run on all of its hosts"
+        return "attribute %s is %s, which is a group in the AWX inventory; the job would run on all of its hosts"
                 .formatted(awx.limitAttribute(), name);
     }
 
@@ -111,7 +111,7 @@ final class AwxLauncher implements Launcher {
                 id(template, "inventory")
                         .orElseThrow(() ->
                                 new LaunchException(
-                                        "the AWX job template %d has no inventory; give it the one with the hosts"
+                                        "the AWX job template %d has no inventory; assign the one that contains the hosts"
                                                 .formatted(awx.jobTemplateId())));
         List<String> all = List.copyOf(new TreeSet<>(names));
         Set<String> groups = new HashSet<>();
@@ -124,7 +124,7 @@ final class AwxLauncher implements Launcher {
                                             .formatted(inventory, NAMES, String.join(",", some))));
             if (!Answers.isSuccess(answer)) {
                 throw new LaunchException(
-                        "AWX does not say which groups its inventory %s has (status %d); let the user of the token read the inventory"
+                        "cannot list the groups in AWX inventory %s (status %d); give the token's user read access to it"
                                 .formatted(inventory, answer.status()));
             }
             Answers.list(Answers.fields(answer), "results")
@@ -166,7 +166,7 @@ final class AwxLauncher implements Launcher {
         for (String prompt : new String[] {"ask_limit_on_launch", "ask_variables_on_launch"}) {
             if (!Answers.flag(template, prompt)) {
                 throw new LaunchException(
-                        "the AWX job template %d has %s off; switch on \"prompt on launch\" for limit and variables"
+                        "the AWX job template %d has %s off; enable \"prompt on launch\" for limit and variables"
                                 .formatted(awx.jobTemplateId(), prompt));
             }
         }
@@ -207,7 +207,7 @@ final class AwxLauncher implements Launcher {
         String id =
                 id(job, "job")
                         .or(() -> id(job, "id"))
-                        .orElseThrow(() -> new LaunchException("AWX did not name the job"));
+                        .orElseThrow(() -> new LaunchException("AWX did not return a job ID"));
         Map<String, Value> ignored =
                 job.getOrDefault("ignored_fields", Value.ofNull()).entriesOrEmpty();
         if (!ignored.isEmpty()) {

@@ -47,7 +47,7 @@ final class CallThreads<K> implements AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "the server stops, so it does not {0}", what);
+            LOG.log(Level.DEBUG, "the server is stopping, so it will not {0}", what);
         }
     }
 

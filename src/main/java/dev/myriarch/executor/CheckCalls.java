@@ -72,7 +72,7 @@ public final class CheckCalls implements AutoCloseable {
     public void ask(Effect.AskCheck question) {
         threads.runAlone(
                 question,
-                "ask the check " + question,
+                "run check " + question,
                 () -> answered.accept(question.rollout(), answerAnyway(question)));
     }
 
@@ -84,10 +84,10 @@ public final class CheckCalls implements AutoCloseable {
             if (threads.isShutdown()) {
                 throw e;
             }
-            LOG.log(Level.ERROR, "could not ask the check " + question, e);
+            LOG.log(Level.ERROR, "could not run check " + question, e);
             return answer(
                     question,
-                    new CheckReply.Trouble("this server could not ask; its log says why"),
+                    new CheckReply.Trouble("the server could not run the check; see its log"),
                     Optional.empty(),
                     "");
         }
@@ -162,7 +162,7 @@ public final class CheckCalls implements AutoCloseable {
     private static CheckReply explained(CheckReply reply, boolean isAboutNobody) {
         return isAboutNobody && reply instanceof CheckReply.Nothing(String text)
                 ? new CheckReply.Nothing(
-                        text + "; no host is without the change, so [[ others ]] are none")
+                        text + "; every host already has the change, so [[ others ]] is empty")
                 : reply;
     }
 

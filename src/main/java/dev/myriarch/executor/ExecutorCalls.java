@@ -100,8 +100,7 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
     @Override
     public void cancel(Effect.CancelUpdates updates) {
         threads.run(
-                "take back updates of rollout " + updates.rollout(),
-                () -> withdrawPatiently(updates));
+                "cancel updates of rollout " + updates.rollout(), () -> withdrawPatiently(updates));
     }
 
     private void launch(Effect.StartUpdates updates) throws InterruptedException {
@@ -124,7 +123,8 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
             }
             Batch batch = batch(rollout, notes, updates.wave(), part);
             Instant at = clock.instant();
-            Map<AgentId, Answer> said = failed(part, "the executor said nothing of this agent");
+            Map<AgentId, Answer> said =
+                    failed(part, "the executor returned no result for this agent");
             said.keySet().retainAll(batch.updates().stream().map(Batch.Update::agent).toList());
             said.putAll(ask(launcher, batch, part));
             requester.answered(updates.rollout(), answered(at, part, said));
@@ -146,15 +146,18 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
         if (!batch.order().hasVersionNumber()) {
             return failed(
                     part,
-                    "what the collector reported before is not a version number; change it back by hand");
+                    "the collector's previous version is not a valid version number; roll it back by hand");
         }
         try {
             return batch.updates().isEmpty() ? Map.of() : launcher.start(batch);
         } catch (LaunchException e) {
             return failed(part, e.text());
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "rollout " + batch.order().rollout() + ": the executor broke", e);
-            return failed(part, "the server could not ask the executor; its log says why");
+            LOG.log(
+                    Level.ERROR,
+                    "rollout " + batch.order().rollout() + ": the executor failed unexpectedly",
+                    e);
+            return failed(part, "the server could not call the executor; see its log");
         }
     }
 

@@ -58,11 +58,11 @@ public final class ExecutorSecrets {
             case SecretReference.Environment(String variable) -> {
                 check(
                         variable.startsWith(rules.prefix()),
-                        "the variable %s cannot be named in Git; its name must begin with %s"
+                        "the variable %s cannot be referenced from Git; its name must start with %s"
                                 .formatted(variable, rules.prefix()));
                 check(
                         isFor(rules.variableHosts().get(variable), target),
-                        "executors.secretEnvHosts does not let %s go to %s"
+                        "executors.secretEnvHosts does not allow sending %s to %s"
                                 .formatted(variable, HostList.nameOf(target)));
                 yield environment
                         .apply(variable)
@@ -70,13 +70,14 @@ public final class ExecutorSecrets {
                         .map(value -> new Secret(value.strip()))
                         .orElseThrow(() ->
                                 new LaunchException(
-                                        "the server has no variable %s".formatted(variable)));
+                                        "environment variable %s is not set on the server"
+                                                .formatted(variable)));
             }
             case SecretReference.File(String path) -> {
                 Path file = file(path);
                 check(
                         isFor(hosts(file), target),
-                        "executors.secretFileHosts does not let %s go to %s"
+                        "executors.secretFileHosts does not allow sending %s to %s"
                                 .formatted(path, HostList.nameOf(target)));
                 yield new Secret(text(file).strip());
             }
@@ -121,7 +122,7 @@ public final class ExecutorSecrets {
             Path file = real.resolve(name).toRealPath();
             check(
                     file.startsWith(real) && Files.isRegularFile(file),
-                    "%s is no file in executors.secretDir".formatted(name));
+                    "%s is not a file in executors.secretDir".formatted(name));
             return file;
         } catch (IOException | InvalidPathException e) {
             throw new LaunchException("executors.secretDir has no file " + name, e);

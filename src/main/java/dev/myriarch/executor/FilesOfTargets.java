@@ -35,7 +35,8 @@ final class FilesOfTargets {
     String of(Batch.Update update) {
         String file = evaluated(update);
         if (file.length() > LONGEST || !PATH.matcher(file).matches()) {
-            throw new LaunchException("the path of the executor leads to no file of a repository");
+            throw new LaunchException(
+                    "the executor's path is not a valid file path in a repository");
         }
         return file;
     }
@@ -60,7 +61,7 @@ final class FilesOfTargets {
             return value instanceof Value.Text(String text) ? text : "";
         } catch (TemplateException e) {
             throw new LaunchException(
-                    "the path of the executor: %s; it takes attributes of letters, digits, . _ and -"
+                    "the executor's path: %s; attributes may only contain letters, digits, . _ and -"
                             .formatted(e.getMessage()),
                     e);
         }

@@ -83,7 +83,7 @@ final class ForgeCalls {
         try {
             return answer.body().length == 0 ? Value.emptyMapping() : Json.read(answer.body());
         } catch (JsonException e) {
-            throw new LaunchException(host() + " answered with something that is no JSON", e);
+            throw new LaunchException(host() + " did not return valid JSON", e);
         }
     }
 
@@ -115,7 +115,7 @@ final class ForgeCalls {
         Optional<Duration> pause = pause(answer);
         if (pause.isPresent()) {
             throw busy(
-                    "%s answered %d and wants to be left alone for a while"
+                    "%s returned %d and is rate limiting requests"
                             .formatted(host(), answer.status()),
                     pause.get());
         }
@@ -169,11 +169,11 @@ final class ForgeCalls {
         String path = address.replaceFirst("\\?.*", "");
         return new LaunchException(
                 switch (answer.status()) {
-                    case 401 -> host() + " does not accept the token";
+                    case 401 -> host() + " rejected the token";
                     case 403 ->
-                            "the token may not do that: %s refused %s%s"
+                            "the token lacks permission: %s refused %s%s"
                                     .formatted(host(), path, told(answer));
-                    case 404 -> "%s has no %s, or hides it from the token".formatted(host(), path);
+                    case 404 -> "%s has no %s, or the token cannot see it".formatted(host(), path);
                     default ->
                             "%s refused %s with status %d%s"
                                     .formatted(host(), path, answer.status(), told(answer));

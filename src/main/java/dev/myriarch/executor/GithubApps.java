@@ -67,7 +67,7 @@ final class GithubApps {
         Map<String, Value> installation =
                 asApp.call("GET", "/repos/%s/installation".formatted(at.repository()), Map.of());
         if (!(installation.get("id") instanceof Value.Int(BigInteger id))) {
-            throw new LaunchException("GitHub does not name the installation of the App");
+            throw new LaunchException("GitHub did not return the App's installation ID");
         }
         String name = at.repository().substring(at.repository().indexOf('/') + 1);
         Map<String, Value> given =
@@ -97,7 +97,7 @@ final class GithubApps {
             signature.update(claims.getBytes(StandardCharsets.US_ASCII));
             return new Secret(claims + "." + Base64Url.encode(signature.sign()));
         } catch (GeneralSecurityException e) {
-            throw new LaunchException("the key of the GitHub App cannot sign", e);
+            throw new LaunchException("cannot sign with the GitHub App key", e);
         }
     }
 
@@ -115,10 +115,10 @@ final class GithubApps {
                             .findFirst()
                             .orElseThrow(() ->
                                     new LaunchException(
-                                            "the key of the GitHub App is no -----BEGIN RSA PRIVATE KEY----- in PEM"));
+                                            "the GitHub App key must be PEM starting with -----BEGIN RSA PRIVATE KEY-----"));
             return KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(whole));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new LaunchException("the key of the GitHub App is damaged", e);
+            throw new LaunchException("the GitHub App key is corrupt", e);
         }
     }
 

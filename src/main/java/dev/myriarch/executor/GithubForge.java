@@ -78,7 +78,7 @@ final class GithubForge implements Forge {
         // Links and files of more than a mebibyte have no content here.
         if (!Answers.text(found, "type").equals("file")
                 || !Answers.text(found, "encoding").equals("base64")) {
-            throw new LaunchException(file + " is no plain file of at most 1 MiB");
+            throw new LaunchException(file + " is not a regular file of at most 1 MiB");
         }
         return new Content(Answers.content(found, file), Answers.text(found, "sha"));
     }

@@ -64,8 +64,7 @@ final class GitopsPrLauncher implements Launcher {
         files.forEach((agent, file) ->
                 answers.put(
                         agent,
-                        byFile.getOrDefault(
-                                file, new Answer.Failed("nothing was said of " + file))));
+                        byFile.getOrDefault(file, new Answer.Failed("no result for " + file))));
         return answers;
     }
 
@@ -100,7 +99,7 @@ final class GitopsPrLauncher implements Launcher {
     private MergeRound.Wanted wanted(Batch.Order order, String version) {
         if (!order.isBack() && !ImageTag.canBe(version)) {
             throw new LaunchException(
-                    "the version \"%s\" cannot be the tag of an image".formatted(version));
+                    "the version \"%s\" is not a valid image tag".formatted(version));
         }
         return new MergeRound.Wanted(
                 new WaveBranches(order.rollout(), order.wave(), order.isBack()),
@@ -145,7 +144,7 @@ final class GitopsPrLauncher implements Launcher {
         if (request.state() != State.OPEN) {
             return request;
         }
-        forge.close(request, "The rollout does not need this any more.");
+        forge.close(request, "The rollout no longer needs this change.");
         return request.closed();
     }
 

@@ -45,7 +45,7 @@ record ImageTag(WrittenScalar scalar, String before, String version, String afte
                 || scalar.beside("digest").filter(each -> !each.isBlank()).isPresent()
                 || scalar.beside("sha").filter(each -> !each.isBlank()).isPresent()) {
             throw new LaunchException(
-                    "%s is pinned to a digest, which no version tells; take the digest away"
+                    "%s is pinned to a digest, which cannot be derived from a version; remove the digest"
                             .formatted(field));
         }
         int colon = text.lastIndexOf(':');
@@ -62,7 +62,7 @@ record ImageTag(WrittenScalar scalar, String before, String version, String afte
         Matcher parts = TAG.matcher(tag);
         if (!parts.matches()) {
             throw new LaunchException(
-                    "%s is \"%s\", which names no version".formatted(field, shown(text)));
+                    "%s is \"%s\", which does not contain a version".formatted(field, shown(text)));
         }
         return new ImageTag(
                 scalar, name + parts.group("before"), parts.group("version"), parts.group("after"));

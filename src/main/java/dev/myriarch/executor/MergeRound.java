@@ -135,10 +135,10 @@ final class MergeRound {
             case OPEN -> merging(request);
             case MERGED ->
                     new Answer.Failed(
-                            "%s was merged, but %s says %s in the branch %s"
+                            "%s was merged, but %s says %s on branch %s"
                                     .formatted(
                                             request.url(), file, version, declared.baseBranch()));
-            case CLOSED -> new Answer.Failed(request.url() + " was closed without a merge");
+            case CLOSED -> new Answer.Failed(request.url() + " was closed without merging");
         };
     }
 
@@ -156,7 +156,7 @@ final class MergeRound {
                 && settled.containsAll(files)) {
             forge.close(
                     request,
-                    "The branch %s has the version already.".formatted(declared.baseBranch()));
+                    "Branch %s already has this version.".formatted(declared.baseBranch()));
             log.accept(request.closed());
             forge.deleteBranch(request.branch());
             ended.add(request);
@@ -188,7 +188,8 @@ final class MergeRound {
         changes.keySet().forEach(file -> answers.put(file, merging(request)));
         Answer soon =
                 new Answer.Merging(
-                        "%s gets more files, %d at a time".formatted(request.url(), MOST_FILES),
+                        "%s is getting more files, %d at a time"
+                                .formatted(request.url(), MOST_FILES),
                         now.plus(PAUSE));
         later.forEach(file -> answers.put(file, soon));
     }

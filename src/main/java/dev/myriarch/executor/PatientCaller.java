@@ -45,7 +45,7 @@ record PatientCaller(Caller caller, Duration limit, Duration patience, Duration 
             left = patience.minusNanos(System.nanoTime() - start);
             if (left.compareTo(pause) <= 0) {
                 throw new LaunchException(
-                        "%s; it was asked for %s".formatted(problem, GoDuration.format(patience)));
+                        "%s; gave up after %s".formatted(problem, GoDuration.format(patience)));
             }
             Thread.sleep(pause);
             pause = pause.multipliedBy(2);

@@ -34,7 +34,7 @@ record PipelineErrors(
         if (errors.isEmpty() && facts.reporting(rollout.id(), wave) == 0) {
             // A collector that has died reports no errors either.
             return new CheckReply.Nothing(
-                    "no agent of the wave is connected and reports how its pipelines are");
+                    "no agent in the wave is connected and reporting pipeline health");
         }
         if (!errors.isEmpty() && rollout.change().kind() == RolloutKind.CONFIG) {
             Optional<Set<String>> changed = changed(rollout);
@@ -59,7 +59,7 @@ record PipelineErrors(
 
     private static String words(NewError error) {
         String cause = ShortCause.of(error.example());
-        return "%s of the pipeline %s reports errors on %d %s%s"
+        return "%s in pipeline %s reports errors on %d %s%s"
                 .formatted(
                         error.component(),
                         error.pipeline(),

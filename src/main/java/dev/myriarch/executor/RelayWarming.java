@@ -69,7 +69,7 @@ final class RelayWarming {
                 };
         return waits
                 ? Optional.of(
-                        "the relay of the site %s loads the package first, so that it comes there once"
+                        "the relay at site %s is downloading the package first, so the site only fetches it once"
                                 .formatted(site))
                 : Optional.empty();
     }

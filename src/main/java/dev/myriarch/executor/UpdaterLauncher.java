@@ -84,11 +84,11 @@ final class UpdaterLauncher implements Launcher {
                             .orElseGet(() -> offer(batch, update, updater, artifact));
             case Preparation.Pending _ ->
                     new Answer.Later(
-                            Waiting.Code.ARTIFACT, about(batch, update) + " is not there yet");
+                            Waiting.Code.ARTIFACT, about(batch, update) + " is not available yet");
             case Preparation.Failed(String reason) ->
                     new Answer.Later(
                             Waiting.Code.ARTIFACT,
-                            "%s cannot be fetched, and is tried again: %s"
+                            "%s could not be fetched, will retry: %s"
                                     .formatted(about(batch, update), reason));
         };
     }
@@ -118,8 +118,7 @@ final class UpdaterLauncher implements Launcher {
                                 clock.instant())
                 ? new Answer.Started("artifact:" + artifact.id())
                 : new Answer.Later(
-                        Waiting.Code.EXECUTOR,
-                        "the offer of the updater changed; it is tried again");
+                        Waiting.Code.EXECUTOR, "the updater's offer changed; will retry");
     }
 
     private static boolean isOf(PackageOffer offer, UUID rollout) {
@@ -132,7 +131,8 @@ final class UpdaterLauncher implements Launcher {
                         artifacts.prepare(
                                 new Artifact.Key(
                                         order.distribution(), version, update.os(), update.arch())))
-                .orElseGet(() -> new Preparation.Failed(order.version() + " is no version"));
+                .orElseGet(
+                        () -> new Preparation.Failed(order.version() + " is not a valid version"));
     }
 
     private Map<AgentId, AgentId> updaters(Batch batch) {

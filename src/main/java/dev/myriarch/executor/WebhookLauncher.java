@@ -43,7 +43,7 @@ final class WebhookLauncher implements Launcher {
         this.clock = clock;
         if (secret.reveal().getBytes(StandardCharsets.UTF_8).length < LEAST_KEY_BYTES) {
             throw new LaunchException(
-                    "the secret of the webhook has fewer than %d bytes".formatted(LEAST_KEY_BYTES));
+                    "the webhook secret is shorter than %d bytes".formatted(LEAST_KEY_BYTES));
         }
     }
 
@@ -84,7 +84,7 @@ final class WebhookLauncher implements Launcher {
                 .filter(type -> type.toLowerCase(Locale.ROOT).startsWith("text/html"))
                 .isPresent()) {
             throw new LaunchException(
-                    "%s answered with a web page, so no receiver is behind the address"
+                    "%s returned a web page, so the URL does not point to a webhook receiver"
                             .formatted(address.getHost()));
         }
         return reply;

@@ -74,7 +74,7 @@ final class BlueprintDecoder {
                 issues.error(
                         IssueCode.INVALID_FIELD,
                         view.at("remove[" + index + "]"),
-                        "a path is map keys joined by ::, without templates");
+                        "a path must be map keys joined by ::, without templates");
             } else if (DOTTED.matcher(path).lookingAt()) {
                 issues.warning(
                         IssueCode.INVALID_FIELD,
@@ -95,13 +95,13 @@ final class BlueprintDecoder {
                 issues.error(
                         IssueCode.INVALID_NAME,
                         view.at("name"),
-                        "the name of a fragment has " + TextForm.FRAGMENT_NAME.words());
+                        "a fragment name must have " + TextForm.FRAGMENT_NAME.words());
             }
             if (!names.add(name)) {
                 issues.error(
                         IssueCode.DUPLICATE_OBJECT,
                         view.at("name"),
-                        "two fragments have the name \"%s\"".formatted(name));
+                        "two fragments are named \"%s\"".formatted(name));
             }
             Optional<Template> when = when(view);
             fragments.add(
@@ -126,7 +126,7 @@ final class BlueprintDecoder {
                 issues.error(
                         IssueCode.TEMPLATE_SYNTAX,
                         view.at("when"),
-                        "a condition is exactly one expression, such as [[ .params.name ]]");
+                        "a condition must be exactly one expression, such as [[ .params.name ]]");
             }
             return Optional.of(template);
         } catch (TemplateException e) {
@@ -158,7 +158,7 @@ final class BlueprintDecoder {
             issues.error(
                     IssueCode.INVALID_PARAMETER,
                     view.at("name"),
-                    "a parameter name is letters, digits and _, and begins with a letter");
+                    "a parameter name must start with a letter and contain only letters, digits and _");
         }
         Parameter.Type type =
                 Parameter.Type.valueOf(view.text("type", "").toUpperCase(Locale.ROOT));
@@ -185,7 +185,9 @@ final class BlueprintDecoder {
         }
         if (type != Parameter.Type.STRING) {
             issues.error(
-                    IssueCode.INVALID_PARAMETER, view.at("pattern"), "only strings have a pattern");
+                    IssueCode.INVALID_PARAMETER,
+                    view.at("pattern"),
+                    "only strings can have a pattern");
             return Optional.empty();
         }
         try {
@@ -205,7 +207,7 @@ final class BlueprintDecoder {
             issues.error(
                     IssueCode.INVALID_PARAMETER,
                     view.at(field),
-                    "only int and number have a %s".formatted(field));
+                    "only int and number can have a %s".formatted(field));
         }
         return bound;
     }

@@ -27,16 +27,14 @@ final class BlueprintFields {
             optional(
                     "remove",
                     list(text(TextForm.REMOVED_PATH)),
-                    "Paths of the configuration that are deleted after the rest was merged, such as"
-                            + " service::pipelines::logs.");
+                    "Configuration paths to delete after merging, such as service::pipelines::logs.");
 
     /** Problems of the configuration itself, and of what is rendered from it. */
     private static final Field CONFIG =
             optional(
                             "config",
                             FREE,
-                            "Collector configuration; templates in keys and texts. It is merged"
-                                    + " over the layers before it.")
+                            "Collector configuration, merged over earlier layers. Keys and strings may contain templates.")
                     .raises(
                             IssueCode.INVALID_CONFIG_KEY,
                             IssueCode.UNQUOTED_TEMPLATE,
@@ -60,26 +58,25 @@ final class BlueprintFields {
                     required(
                             "name",
                             text(TextForm.PARAMETER_NAME),
-                            "Name in templates, .params.NAME."),
+                            "Name used in templates, as .params.NAME."),
                     required(
                             "type",
                             choice("string", "int", "number", "bool", "duration", "list", "map"),
                             "Type of the value."),
                     DESCRIPTION,
-                    optional("required", BOOL, "Whether some source must give a value.").or(NO),
-                    optional("default", ANY, "Value when no source gives one."),
-                    optional("enum", list(ANY), "The accepted values; any when missing."),
+                    optional("required", BOOL, "Whether a value must be provided.").or(NO),
+                    optional("default", ANY, "Value to use if none is provided."),
+                    optional("enum", list(ANY), "Allowed values; any if omitted."),
                     optional(
                             "pattern",
                             TEXT,
-                            "RE2 pattern that the whole text must match; only for string."),
-                    optional("min", NUMBER, "Smallest value; only for int and number."),
-                    optional("max", NUMBER, "Largest value; only for int and number."),
+                            "RE2 pattern that the whole value must match; string only."),
+                    optional("min", NUMBER, "Minimum value; int and number only."),
+                    optional("max", NUMBER, "Maximum value; int and number only."),
                     optional(
                             "fromAttribute",
                             TEXT,
-                            "Key of the attribute view that gives the value where the agent has"
-                                    + " it."));
+                            "Agent attribute to take the value from, if the agent has it."));
 
     private static final ObjectType FRAGMENT =
             object(
@@ -88,8 +85,7 @@ final class BlueprintFields {
                     optional(
                                     "when",
                                     TEXT,
-                                    "Exactly one template expression that gives true or false;"
-                                            + " always when empty.")
+                                    "A single template expression that returns true or false; if empty, the fragment always applies.")
                             .raises(
                                     IssueCode.WHEN_NOT_BOOL,
                                     IssueCode.TEMPLATE_SYNTAX,
@@ -101,12 +97,9 @@ final class BlueprintFields {
             object(
                     DISPLAY_NAME,
                     DESCRIPTION_IN_SPEC,
-                    optional("extends", NAME, "Blueprint below this one.")
+                    optional("extends", NAME, "Parent blueprint.")
                             .raises(IssueCode.BLUEPRINT_NOT_FOUND, IssueCode.EXTENDS_CYCLE),
-                    optional(
-                                    "parameters",
-                                    list(PARAMETER),
-                                    "Typed parameters, in the order in which people see them.")
+                    optional("parameters", list(PARAMETER), "Typed parameters, in display order.")
                             .raises(
                                     IssueCode.PARAMETER_TYPE_CONFLICT,
                                     IssueCode.INVALID_PARAMETER_VALUE)

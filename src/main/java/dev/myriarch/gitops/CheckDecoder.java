@@ -39,7 +39,7 @@ final class CheckDecoder {
                 issues.error(
                         IssueCode.CHECK_INVALID,
                         view.at("name"),
-                        "two checks of the wave have the name \"%s\"".formatted(name));
+                        "two checks in the wave are named \"%s\"".formatted(name));
             }
             question(view, issues)
                     .map(each -> check(name, each, view, issues))
@@ -49,7 +49,7 @@ final class CheckDecoder {
             issues.error(
                     IssueCode.CHECK_INVALID,
                     wave.at("checks"),
-                    "a wave has at most %d checks".formatted(MOST));
+                    "a wave can have at most %d checks".formatted(MOST));
         }
         return checks;
     }
@@ -58,7 +58,9 @@ final class CheckDecoder {
         Duration interval = view.duration("interval").orElse(INTERVAL);
         if (interval.compareTo(SHORTEST_INTERVAL) < 0 || interval.compareTo(LONGEST_INTERVAL) > 0) {
             issues.error(
-                    IssueCode.CHECK_INVALID, view.at("interval"), "an interval is from 1s to 1h");
+                    IssueCode.CHECK_INVALID,
+                    view.at("interval"),
+                    "the interval must be between 1s and 1h");
         }
         return new WaveCheck(
                 name,
@@ -74,7 +76,7 @@ final class CheckDecoder {
             issues.error(
                     IssueCode.CHECK_INVALID,
                     view.origin(),
-                    "a check has exactly one of prometheus and pipeline");
+                    "a check needs exactly one of prometheus and pipeline");
             return Optional.empty();
         }
         if (view.has("pipeline")) {
@@ -86,7 +88,7 @@ final class CheckDecoder {
                 issues.error(
                         IssueCode.CHECK_INVALID,
                         view.at(meaningless),
-                        "%s is for prometheus; a check of pipelines passes without new errors"
+                        "%s only applies to prometheus; a pipeline check passes if there are no new errors"
                                 .formatted(meaningless));
             }
             return Optional.of(new Question.Pipeline());
@@ -133,7 +135,7 @@ final class CheckDecoder {
             issues.error(
                     IssueCode.CHECK_INVALID,
                     server.at("user"),
-                    "a user needs a password; name it in secretEnv or secretFile");
+                    "a user needs a password; set secretEnv or secretFile");
         }
         return Optional.empty();
     }

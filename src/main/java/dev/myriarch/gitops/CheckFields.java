@@ -22,57 +22,56 @@ final class CheckFields {
                     required(
                             "url",
                             text(TextForm.URL),
-                            "Address below which /api/v1/query is; it holds no credentials."),
+                            "Base URL, without /api/v1/query and without credentials."),
                     optional(
                             "secretEnv",
                             text(TextForm.VARIABLE),
-                            "Variable of the server with the token or password; none is sent without"
-                                    + " it and secretFile."),
-                    optional("secretFile", TEXT, "File of the server with it."),
+                            "Environment variable on the server that holds the token or password. Without this or"
+                                    + " secretFile, none is sent."),
+                    optional(
+                            "secretFile",
+                            TEXT,
+                            "File on the server that holds the token or password."),
                     optional(
                             "user",
                             TEXT,
-                            "Who logs in with the secret as password; it is a bearer token when"
-                                    + " missing."),
+                            "Username for basic authentication. If omitted, the secret is sent as a bearer token."),
                     optional(
                             "headers",
                             TEXT_MAP,
-                            "Headers of the calls, such as X-Scope-OrgID; none with credentials."),
+                            "Request headers, such as X-Scope-OrgID. Credentials are not allowed."),
                     required(
                             "query",
                             TEXT,
-                            "PromQL that gives one number. In its quotes, [[ hosts ]] are the hosts"
-                                    + " of the wave and [[ others ]] those that are not changed yet,"
-                                    + " at most 500 each."));
+                            "PromQL that returns a single number. Inside quotes, [[ hosts ]] matches the wave's hosts"
+                                    + " and [[ others ]] the hosts not yet changed, at most 500 each."));
 
     static final ObjectType CHECK =
             object(
                             required("name", NAME, "Unique in the wave."),
-                            optional("prometheus", PROMETHEUS, "Asks a Prometheus."),
+                            optional("prometheus", PROMETHEUS, "Queries Prometheus."),
                             optional(
                                     "pipeline",
                                     object(),
-                                    "Passes while no component of the changed pipelines reports an"
-                                            + " error that it did not report when the wave began."),
+                                    "Passes as long as the changed pipelines report no new errors since the wave started."),
                             optional(
                                     "passWhen",
                                     text(TextForm.CONDITION),
-                                    "When an answer of Prometheus passes: value is what the query"
-                                            + " says, before what it said when the wave began, ratio"
-                                            + " the one divided by the other."),
-                            optional("interval", TIMEOUT, "Time between two questions, 1s to 1h.")
+                                    "Pass condition: value is the query result, before is the result when the wave started, and"
+                                            + " ratio is value divided by before."),
+                            optional("interval", TIMEOUT, "Time between evaluations, 1s to 1h.")
                                     .or("1m"),
-                            optional("passes", new IntType(1, 60), "Passes that it takes in a row.")
+                            optional("passes", new IntType(1, 60), "Consecutive passes required.")
                                     .or(Value.of(3)),
                             optional(
                                             "noData",
                                             choice("wait", "pass", "fail"),
-                                            "What it means when the query gives nothing.")
+                                            "How to treat a query that returns no data.")
                                     .or("wait"),
                             optional(
                                             "timeout",
                                             DURATION,
-                                            "After it an answer that does not pass fails the wave.")
+                                            "After this time, a failing result fails the wave.")
                                     .or("15m"))
                     .exactlyOne("prometheus", "pipeline");
 

@@ -49,7 +49,7 @@ public record CheckQuery(String text) {
             String name = place.group(1).toLowerCase(Locale.ROOT);
             if (!name.equals(HOSTS) && !name.equals(OTHERS)) {
                 return Optional.of(
-                        "there is no %s; a query may have [[ hosts ]] and [[ others ]]"
+                        "unknown placeholder %s; a query can use [[ hosts ]] and [[ others ]]"
                                 .formatted(place.group()));
             }
         }
@@ -122,19 +122,20 @@ public record CheckQuery(String text) {
                 } else if (place.region(at, text.length()).lookingAt()) {
                     if (quote != '"' && quote != '\'') {
                         return Optional.of(
-                                "%s belongs in double quotes, as in host_name=~\"[[ hosts ]]\""
+                                "%s must be in double quotes, as in host_name=~\"[[ hosts ]]\""
                                         .formatted(place.group()));
                     }
                     at = place.end();
                 } else {
                     if (!read(text.charAt(at))) {
-                        return Optional.of("the bracket %s closes none".formatted(text.charAt(at)));
+                        return Optional.of(
+                                "unmatched closing bracket %s".formatted(text.charAt(at)));
                     }
                     at += quote != NONE && quote != '`' && text.charAt(at) == '\\' ? 2 : 1;
                 }
             }
             return quote != NONE
-                    ? Optional.of("a text in %s does not end".formatted(quote))
+                    ? Optional.of("a string opened with %s is not closed".formatted(quote))
                     : open.isEmpty()
                             ? Optional.empty()
                             : Optional.of("the bracket %s is not closed".formatted(open.peek()));

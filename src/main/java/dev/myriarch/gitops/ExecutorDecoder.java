@@ -45,7 +45,7 @@ final class ExecutorDecoder {
             issues.error(
                     IssueCode.MISSING_FIELD,
                     spec.at("type"),
-                    "the type is %s, so the block %s is needed".formatted(type, block));
+                    "the type is %s, so the %s block is required".formatted(type, block));
             return Optional.empty();
         }
         ObjectView view = spec.object(block);
@@ -81,7 +81,7 @@ final class ExecutorDecoder {
                         issues.error(
                                 code,
                                 view.at("headers"),
-                                "the header %s is not for the repository"
+                                "the header %s cannot be set from Git"
                                         .formatted(SchemaCheck.shown(name))));
         return headers;
     }
@@ -141,7 +141,10 @@ final class ExecutorDecoder {
 
     private static void checkTimeout(ObjectView view, Issues issues) {
         if (view.duration("timeout").orElse(Duration.ZERO).compareTo(LONGEST_TIMEOUT) > 0) {
-            issues.error(IssueCode.EXECUTOR_INVALID, view.at("timeout"), "a call takes at most 5m");
+            issues.error(
+                    IssueCode.EXECUTOR_INVALID,
+                    view.at("timeout"),
+                    "the timeout must be at most 5m");
         }
     }
 
@@ -155,17 +158,17 @@ final class ExecutorDecoder {
             URI uri = new URI(url);
             String scheme = uri.getScheme();
             if (scheme == null || uri.getHost() == null) {
-                return Optional.of("the address must begin with https:// and name a host");
+                return Optional.of("the URL must start with https:// and include a host");
             }
             String lower = scheme.toLowerCase(Locale.ROOT);
             if (!lower.equals("https") && !lower.equals("http")) {
-                return Optional.of("the address must begin with https:// or http://");
+                return Optional.of("the URL must start with https:// or http://");
             }
             return uri.getRawUserInfo() == null
                     ? Optional.empty()
-                    : Optional.of("the address holds credentials; secrets do not belong in Git");
+                    : Optional.of("the URL contains credentials; secrets do not belong in Git");
         } catch (URISyntaxException e) {
-            return Optional.of("the address is no URL");
+            return Optional.of("not a valid URL");
         }
     }
 
@@ -181,14 +184,14 @@ final class ExecutorDecoder {
             issues.error(
                     code,
                     view.at(variable.isPresent() ? fileField : variableField),
-                    "exactly one of %s and %s is needed".formatted(variableField, fileField));
+                    "exactly one of %s and %s is required".formatted(variableField, fileField));
             return Optional.empty();
         }
         if (variable.isPresent() && !TextForm.VARIABLE.matches(variable.get())) {
             issues.error(
                     code,
                     view.at(variableField),
-                    "this is the name of an environment variable on the server, not the secret");
+                    "this must be the name of an environment variable on the server, not the secret");
             return Optional.empty();
         }
         return variable.<SecretReference>map(SecretReference.Environment::new)

@@ -20,32 +20,32 @@ import dev.myriarch.gitops.FieldType.ObjectType;
 /** The fields of executors. */
 final class ExecutorFields {
     private static final Field URL =
-            required("url", text(TextForm.URL), "Address; it holds no credentials.");
+            required("url", text(TextForm.URL), "URL, without credentials.");
     private static final Field BATCH_SIZE =
             optional(
                             "batchSize",
                             new IntType(0, 1_000_000),
-                            "Most agents in a call; 0 is the default.")
+                            "Maximum agents per request; 0 uses the default.")
                     .or(Value.of(ExecutorDecoder.BATCH_SIZE));
     private static final Field CALL_TIMEOUT =
             optional(
                     "timeout",
                     TIMEOUT,
-                    "Longest call; at most 5m. Without it executors.defaultTimeout of the server"
-                            + " counts.");
+                    "Request timeout, at most 5m. Defaults to the server's executors.defaultTimeout.");
 
     private static final ObjectType WEBHOOK =
             object(
                             URL,
-                            optional("method", choice("POST", "PUT", "PATCH"), "How it is called.")
+                            optional("method", choice("POST", "PUT", "PATCH"), "HTTP method.")
                                     .or("POST"),
                             optional(
                                     "headers",
                                     TEXT_MAP,
-                                    "Headers of the calls; none with credentials, nor those that"
-                                            + " the server sets."),
-                            variable("secretEnv", "Variable of the server with the secret."),
-                            file("secretFile", "File of the server with the secret."),
+                                    "Request headers. Credentials and headers that the server sets are not allowed."),
+                            variable(
+                                    "secretEnv",
+                                    "Environment variable on the server that holds the secret."),
+                            file("secretFile", "File on the server that holds the secret."),
                             BATCH_SIZE,
                             CALL_TIMEOUT)
                     .exactlyOne("secretEnv", "secretFile");
@@ -53,19 +53,20 @@ final class ExecutorFields {
     private static final ObjectType AWX =
             object(
                             URL,
-                            optional("apiPrefix", TEXT, "Where the API is below the address.")
+                            optional("apiPrefix", TEXT, "API path, relative to the URL.")
                                     .or("/api/v2/"),
                             optional(
                                     "caFile",
                                     TEXT,
-                                    "File below executors.secretDir with the authorities that are"
-                                            + " trusted; those of the system when missing."),
+                                    "CA file in executors.secretDir; defaults to the system CAs."),
                             required(
                                     "jobTemplateId",
                                     new IntType(1, Integer.MAX_VALUE),
                                     "The job template."),
-                            variable("tokenEnv", "Variable of the server with the token."),
-                            file("tokenFile", "File of the server with the token."),
+                            variable(
+                                    "tokenEnv",
+                                    "Environment variable on the server that holds the token."),
+                            file("tokenFile", "File on the server that holds the token."),
                             optional(
                                             "limitAttribute",
                                             TEXT,
@@ -79,17 +80,19 @@ final class ExecutorFields {
 
     private static final ObjectType GITOPS_PR =
             object(
-                            required("provider", choice("github", "gitlab"), "Kind of the forge."),
+                            required(
+                                    "provider",
+                                    choice("github", "gitlab"),
+                                    "Git hosting provider."),
                             optional(
                                     "apiUrl",
                                     text(TextForm.URL),
-                                    "Address of its API; that of github.com or gitlab.com when"
-                                            + " missing."),
+                                    "API URL; defaults to github.com or gitlab.com."),
                             required(
                                     "repository",
                                     text(TextForm.REPOSITORY),
                                     "The repository, such as owner/name."),
-                            optional("baseBranch", TEXT, "Branch that is merged into.").or("main"),
+                            optional("baseBranch", TEXT, "Branch to merge into.").or("main"),
                             required(
                                     "path",
                                     TEXT,
@@ -98,21 +101,24 @@ final class ExecutorFields {
                             required(
                                     "field",
                                     text(TextForm.FIELD_PATH),
-                                    "Where the version stands in the file."),
+                                    "Location of the version in the file."),
                             optional(
                                     "valueFormat",
                                     choice("image", "tag"),
-                                    "Whether that is a whole image or its tag; the value tells when"
-                                            + " missing."),
-                            optional("labels", TEXTS, "Labels of the requests."),
+                                    "Whether the value is a full image reference or just a tag; detected if omitted."),
+                            optional("labels", TEXTS, "Labels to add to merge requests."),
                             optional(
                                     "reviewers",
                                     TEXTS,
-                                    "Who is asked to review; owner/name is a team of GitHub."),
-                            variable("tokenEnv", "Variable of the server with the token."),
-                            file("tokenFile", "File of the server with the token."),
-                            optional("appId", WRITTEN, "Id of a GitHub App."),
-                            file("privateKeyFile", "File of the server with the key of the App."))
+                                    "Reviewers; use owner/name for a GitHub team."),
+                            variable(
+                                    "tokenEnv",
+                                    "Environment variable on the server that holds the token."),
+                            file("tokenFile", "File on the server that holds the token."),
+                            optional("appId", WRITTEN, "GitHub App ID."),
+                            file(
+                                    "privateKeyFile",
+                                    "File on the server that holds the App's private key."))
                     .exactlyOne("tokenEnv", "tokenFile", "appId");
 
     static final ObjectType SPEC =
@@ -120,10 +126,10 @@ final class ExecutorFields {
                             required(
                                     "type",
                                     choice("webhook", "awx", "gitops-pr"),
-                                    "What is called."),
-                            optional("webhook", WEBHOOK, "For the type webhook."),
-                            optional("awx", AWX, "For the type awx."),
-                            optional("gitopsPr", GITOPS_PR, "For the type gitops-pr."))
+                                    "Executor type."),
+                            optional("webhook", WEBHOOK, "Settings for type webhook."),
+                            optional("awx", AWX, "Settings for type awx."),
+                            optional("gitopsPr", GITOPS_PR, "Settings for type gitops-pr."))
                     .exactlyOne("webhook", "awx", "gitopsPr");
 
     private ExecutorFields() {}

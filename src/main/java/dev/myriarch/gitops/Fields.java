@@ -40,7 +40,7 @@ final class Fields {
     static final Value NO = Value.of(false);
 
     static final Field DISPLAY_NAME =
-            optional("displayName", TEXT, "Name for people; the name of the object when missing.");
+            optional("displayName", TEXT, "Display name; defaults to the object's name.");
     static final Field DESCRIPTION =
             optional("description", TEXT, "What the object is for.").or("");
 
@@ -49,11 +49,11 @@ final class Fields {
             optional(
                     "description",
                     TEXT,
-                    "What the object is for; as in the metadata when missing.");
+                    "What the object is for; defaults to the description in metadata.");
 
     static final ObjectType SELECTOR =
             object(
-                    optional("matchAttributes", TEXT_MAP, "Attributes with their exact values."),
+                    optional("matchAttributes", TEXT_MAP, "Attributes that must match exactly."),
                     optional(
                             "matchExpressions",
                             list(
@@ -61,8 +61,7 @@ final class Fields {
                                             required(
                                                     "key",
                                                     TEXT,
-                                                    "Key of the attribute view; labels.KEY is a"
-                                                            + " label."),
+                                                    "Attribute key; use labels.KEY for a label."),
                                             required(
                                                     "operator",
                                                     choice(
@@ -75,9 +74,8 @@ final class Fields {
                                             optional(
                                                     "values",
                                                     list(WRITTEN),
-                                                    "What it is compared with; none for Exists and"
-                                                            + " DoesNotExist."))),
-                            "Conditions; all must hold."));
+                                                    "Values to compare with; omit for Exists and DoesNotExist."))),
+                            "Conditions; all must match."));
 
     private Fields() {}
 

@@ -66,7 +66,7 @@ final class FleetDecoder {
             issues.error(
                     IssueCode.SELECTION_INVALID,
                     view.at("versionRange"),
-                    "the range cannot be read; write one such as \">=0.161.0, <=0.162.0\"");
+                    "invalid range; use the form \">=0.161.0, <=0.162.0\"");
         }
         List<SemanticVersion> versions = versions(view, issues);
         boolean hasVersions = view.has("versions");
@@ -84,7 +84,7 @@ final class FleetDecoder {
                 issues.error(
                         IssueCode.SELECTION_INVALID,
                         view.at(hasRange ? "versions" : "enabled"),
-                        "exactly one of versionRange and versions is needed");
+                        "set either versionRange or versions, not both");
             } else if (range.isPresent() || !versions.isEmpty()) {
                 checkTarget(selection, view, target, issues);
             }
@@ -132,7 +132,7 @@ final class FleetDecoder {
             issues.error(
                     IssueCode.SELECTION_INVALID,
                     view.at("enabled"),
-                    "collector.version %s lies outside the frame of the selection"
+                    "collector.version %s is not among the versions that the selection allows"
                             .formatted(target.get()));
         }
     }

@@ -25,20 +25,19 @@ import dev.myriarch.gitops.FieldType.ObjectType;
 final class FleetFields {
     private static final ObjectType SELECTION =
             object(
-                    optional("enabled", BOOL, "Whether the UI may choose the version.")
+                    optional("enabled", BOOL, "Whether the version can be chosen in the UI.")
                             .or(NO)
                             .raises(IssueCode.SELECTION_INVALID),
                     optional(
                                     "versionRange",
                                     TEXT,
-                                    "Versions it may choose, such as \">=0.161.0, <=0.162.0\"."
-                                            + " Either this or versions.")
+                                    "Allowed version range, such as \">=0.161.0, <=0.162.0\". Set either this or versions.")
                             .raises(IssueCode.SELECTION_INVALID),
-                    optional("versions", list(text(TextForm.VERSION)), "Versions it may choose.")
+                    optional("versions", list(text(TextForm.VERSION)), "List of allowed versions.")
                             .raises(IssueCode.SELECTION_INVALID),
-                    optional("allowDowngrade", BOOL, "Whether lower versions, too.").or(NO),
-                    optional("requireReason", BOOL, "Whether a reason is asked for.").or(NO),
-                    policy("rolloutPolicy", "Policy for such rollouts; versionPolicy when missing.")
+                    optional("allowDowngrade", BOOL, "Whether downgrades are allowed.").or(NO),
+                    optional("requireReason", BOOL, "Whether a reason is required.").or(NO),
+                    policy("rolloutPolicy", "Policy for these rollouts; defaults to versionPolicy.")
                             .raises(IssueCode.POLICY_NOT_FOUND));
 
     private static final ObjectType UPDATE =
@@ -52,21 +51,20 @@ final class FleetFields {
                                             "awx",
                                             "gitops-pr",
                                             "manual"),
-                                    "Who changes the version.")
+                                    "What performs version updates.")
                             .or("none")
                             .raises(IssueCode.EXECUTOR_NOT_FOUND)
                             .wrongIs(IssueCode.EXECUTOR_INVALID),
                     optional(
                                     "executorRef",
                                     NAME,
-                                    "Executor; needed for webhook, awx and gitops-pr, ignored for"
-                                            + " others.")
+                                    "Executor name; required for webhook, awx and gitops-pr, otherwise ignored.")
                             .raises(IssueCode.EXECUTOR_NOT_FOUND, IssueCode.EXECUTOR_INVALID),
-                    optional("params", FREE, "For the executor.").or(Value.emptyMapping()),
+                    optional("params", FREE, "Passed to the executor.").or(Value.emptyMapping()),
                     optional(
                             "selection",
                             SELECTION,
-                            "Frame in which the UI may choose the target version."));
+                            "Limits on choosing the target version in the UI."));
 
     static final ObjectType SPEC =
             object(
@@ -80,13 +78,12 @@ final class FleetFields {
                     optional(
                                     "selector",
                                     SELECTOR,
-                                    "Which agents belong to the fleet; every one when missing or"
-                                            + " empty.")
+                                    "Which agents belong to the fleet; all if omitted or empty.")
                             .raises(IssueCode.BRIDGE_SELECTED)
                             .wrongIs(IssueCode.SELECTOR_INVALID),
-                    required("blueprint", NAME, "Blueprint that is rendered.")
+                    required("blueprint", NAME, "Blueprint to render.")
                             .raises(IssueCode.BLUEPRINT_NOT_FOUND, IssueCode.MISSING_PARAMETER),
-                    optional("parameters", FREE, "Values for the parameters of the blueprint.")
+                    optional("parameters", FREE, "Blueprint parameter values.")
                             .or(Value.emptyMapping())
                             .raises(IssueCode.UNKNOWN_PARAMETER, IssueCode.INVALID_PARAMETER_VALUE),
                     optional(
@@ -100,10 +97,9 @@ final class FleetFields {
                                     optional(
                                             "version",
                                             text(TextForm.VERSION),
-                                            "Target version; versions are not managed when"
-                                                    + " missing.")),
-                            "The wanted collector."),
-                    optional("update", UPDATE, "Who changes the version, and how."),
+                                            "Target version; versions are not managed if omitted.")),
+                            "The collector to run."),
+                    optional("update", UPDATE, "How version updates are performed."),
                     optional(
                             "rollout",
                             object(

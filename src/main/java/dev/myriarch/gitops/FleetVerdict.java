@@ -83,7 +83,7 @@ public record FleetVerdict(Fleet fleet, Result result, List<String> reasons) {
                         fleet,
                         Result.WINS,
                         words.isEmpty()
-                                ? List.of("it takes every agent")
+                                ? List.of("it matches every agent")
                                 : List.of(String.join(", ", words)));
             }
             case FleetMatcher.Match.Member(Fleet winner) ->

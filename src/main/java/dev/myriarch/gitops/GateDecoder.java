@@ -38,7 +38,7 @@ final class GateDecoder {
             issues.error(
                     IssueCode.WINDOW_INVALID,
                     view.origin(),
-                    "a freeze has either from and to, or start and end with days");
+                    "a freeze needs either from and to, or start and end with days");
             return Optional.empty();
         }
         Optional<? extends FreezeTime> time =
@@ -57,7 +57,7 @@ final class GateDecoder {
         }
         if (!from.get().isBefore(to.get())) {
             issues.error(
-                    IssueCode.WINDOW_INVALID, view.at("to"), "the end must be after the begin");
+                    IssueCode.WINDOW_INVALID, view.at("to"), "the end must be after the start");
             return Optional.empty();
         }
         return Optional.of(new FreezeTime.Period(from.get(), to.get(), zone));
@@ -69,7 +69,7 @@ final class GateDecoder {
             try {
                 return Optional.of(LocalDateTime.parse(text));
             } catch (DateTimeException noSuchDay) {
-                issues.error(IssueCode.WINDOW_INVALID, view.at(field), "there is no such day");
+                issues.error(IssueCode.WINDOW_INVALID, view.at(field), "this date does not exist");
                 return Optional.empty();
             }
         }

@@ -60,7 +60,7 @@ final class GitopsPrDecoder {
                         : provider != Executor.Provider.GITHUB
                                 ? "only GitHub has Apps; use tokenEnv or tokenFile"
                                 : view.has("tokenEnv") || view.has("tokenFile")
-                                        ? "either a token or an App is needed, not both"
+                                        ? "use either a token or an App, not both"
                                         : "";
         if (!problem.isEmpty()) {
             issues.error(

@@ -64,8 +64,7 @@ public record GitopsStatus(
         return new Issue(
                 hidden.code(),
                 Issue.Severity.ERROR,
-                "something that other fleets need has this error, and no change is applied until it is"
-                        + " mended",
+                "other fleets depend on the object with this error, so no changes will be applied until it is fixed",
                 "",
                 0,
                 0,
@@ -102,7 +101,7 @@ public record GitopsStatus(
                         syncedAt,
                         succeededAt,
                         issues,
-                        "no sync has ended for %d minutes; look into the log of the leader"
+                        "no sync has finished in %d minutes; check the leader's log"
                                 .formatted(Duration.between(syncedAt.get(), now).toMinutes()))
                 : this;
     }

@@ -30,7 +30,7 @@ final class InventoryDecoder {
             issues.error(
                     matches ? IssueCode.SELECTOR_INVALID : IssueCode.MISSING_FIELD,
                     matches ? view.at("selector") : view.origin(),
-                    "an entry has either match or selector; this one has %s"
+                    "an entry needs either match or selector; this one has %s"
                             .formatted(matches ? "both" : "none"));
         }
         return matches
@@ -44,14 +44,13 @@ final class InventoryDecoder {
             issues.error(
                     IssueCode.SELECTOR_INVALID,
                     view.at("match"),
-                    "match names at least one attribute; for every agent write selector: {}");
+                    "match needs at least one attribute; to match every agent, use selector: {}");
         }
         if (wanted.keySet().stream().anyMatch(key -> key.startsWith(AttributeView.LABEL_PREFIX))) {
             issues.error(
                     IssueCode.SELECTOR_INVALID,
                     view.at("match"),
-                    "match takes no labels, because entries give them; use selector for those of"
-                            + " tokens");
+                    "match cannot use labels, because entries assign them; use selector for token labels");
         }
         return new Selector(wanted, List.of());
     }

@@ -36,7 +36,7 @@ public final class MassRemoval {
         if (!freed.isEmpty()) {
             return Optional.of(
                     objection(
-                            "the revision takes approvals by another person away from the fleet %s"
+                            "the revision removes second-person approval from fleet %s"
                                     .formatted(
                                             freed.size() == 1
                                                     ? freed.getFirst()
@@ -52,14 +52,15 @@ public final class MassRemoval {
         if (loss.lost() * 2 > loss.members()) {
             return Optional.of(
                     objection(
-                            "the revision takes %d of the %d agents that have a fleet out of it"
+                            "the revision leaves %d of the %d assigned agents without a fleet"
                                     .formatted(loss.lost(), loss.members())));
         }
         return loss.moved()
                         > (active.filter(LostApprovals::isAskedFor).isPresent() ? 0 : MOST_MOVED)
                 ? Optional.of(
                         objection(
-                                "the revision moves %d of the %d agents to other fleets, and they get their new configuration at once"
+                                ("the revision moves %d of the %d agents to other fleets, and they would get their new"
+                                                + " configuration immediately")
                                         .formatted(loss.moved(), loss.members())))
                 : Optional.empty();
     }
@@ -69,8 +70,7 @@ public final class MassRemoval {
                 IssueCode.CONFIRMATION_NEEDED,
                 "",
                 reason
-                        + ": it is held back until an administrator confirms it, or until a newer"
-                        + " revision brings them back");
+                        + ": it is on hold until an administrator confirms it, or until a newer revision brings them back");
     }
 
     /** Whether every agent, known or not, has the same fleet with both. */

@@ -38,37 +38,32 @@ final class ObjectTypes {
                                                     optional(
                                                             "name",
                                                             TEXT,
-                                                            "Name of the entry, for people."),
+                                                            "Display name of the entry."),
                                                     optional(
                                                                     "match",
                                                                     TEXT_MAP,
-                                                                    "Attributes with their exact"
-                                                                            + " values; at least one,"
-                                                                            + " and no labels.")
+                                                                    "Attributes that must match exactly; at least one, and no labels.")
                                                             .wrongIs(IssueCode.SELECTOR_INVALID),
                                                     optional(
                                                                     "selector",
                                                                     SELECTOR,
-                                                                    "Which agents; every one when"
-                                                                            + " empty.")
+                                                                    "Agents to match; all if empty.")
                                                             .wrongIs(IssueCode.SELECTOR_INVALID),
                                                     optional(
                                                             "labels",
                                                             new MapType(KeyForm.WORD, WRITTEN),
-                                                            "Labels they get."),
+                                                            "Labels to assign."),
                                                     optional(
                                                                     "parameters",
                                                                     FREE,
-                                                                    "Values for parameters of their"
-                                                                            + " blueprints.")
+                                                                    "Blueprint parameter values for these agents.")
                                                             .or(Value.emptyMapping())
                                                             .raises(
                                                                     IssueCode.UNKNOWN_PARAMETER,
                                                                     IssueCode
                                                                             .INVALID_PARAMETER_VALUE))
                                             .exactlyOne("match", "selector")),
-                            "Entries in order; a later one wins per key, and so does the inventory"
-                                    + " whose name comes later."));
+                            "Entries, in order. For each key the last entry wins; inventories are applied in name order."));
 
     private static final Field[] SAMPLE_FIELDS = {
         optional("attributes", TEXT_MAP, "What the agent reports."),
@@ -76,17 +71,16 @@ final class ObjectTypes {
         optional(
                 "components",
                 object(
-                        optional("receiver", TEXTS, "Types of receivers."),
-                        optional("processor", TEXTS, "Types of processors."),
-                        optional("exporter", TEXTS, "Types of exporters."),
-                        optional("connector", TEXTS, "Types of connectors."),
-                        optional("extension", TEXTS, "Types of extensions.")),
-                "What its collector contains; not checked when missing."),
+                        optional("receiver", TEXTS, "Receiver types."),
+                        optional("processor", TEXTS, "Processor types."),
+                        optional("exporter", TEXTS, "Exporter types."),
+                        optional("connector", TEXTS, "Connector types."),
+                        optional("extension", TEXTS, "Extension types.")),
+                "Components in its collector; not checked if omitted."),
         optional(
                 "collectorVersion",
                 TEXT,
-                "Version of its collector, without v; the attribute service.version when"
-                        + " missing.")
+                "Collector version, without v; defaults to the service.version attribute.")
     };
 
     private static final ObjectType SAMPLE_AGENT = object(SAMPLE_FIELDS);
@@ -113,7 +107,7 @@ final class ObjectTypes {
                 required(
                         "metadata",
                         object(
-                                required("name", NAME, "Unique among the objects of the kind."),
+                                required("name", NAME, "Unique among objects of the same kind."),
                                 DESCRIPTION,
                                 optional("labels", TEXT_MAP, "Labels of the object.")),
                         "Name, description and labels."),
@@ -146,10 +140,10 @@ final class ObjectTypes {
             case BLUEPRINT -> "A layer of collector configuration, with parameters and fragments.";
             case FLEET -> "A group of agents, what they run and how it changes.";
             case ROLLOUT_POLICY -> "How a change reaches the agents of a fleet.";
-            case EXECUTOR -> "Something outside that changes versions of collectors.";
+            case EXECUTOR -> "An external system that updates collectors.";
             case INVENTORY -> "Labels and parameter values for agents, by selector.";
             case SAMPLE_AGENT ->
-                    "An agent for checks, as it would report itself; only below samples/agents/.";
+                    "An example agent used for validation; only allowed under samples/agents/.";
         };
     }
 }

@@ -30,7 +30,7 @@ final class PolicyDecoder {
             issues.error(
                     IssueCode.POLICY_INVALID,
                     spec.at("defaultTimezone"),
-                    "the zone must be one of the IANA database, such as Europe/Berlin or UTC");
+                    "the zone must be an IANA time zone, such as Europe/Berlin or UTC");
         }
         return new RolloutPolicy(
                 meta,
@@ -63,7 +63,7 @@ final class PolicyDecoder {
                 issues.error(
                         IssueCode.WAVE_INVALID,
                         view.at("name"),
-                        "two waves have the name \"%s\"".formatted(name));
+                        "two waves are named \"%s\"".formatted(name));
             }
             Wave wave = wave(name, view, issues);
             long kinds =
@@ -77,7 +77,7 @@ final class PolicyDecoder {
                 issues.error(
                         IssueCode.WAVE_INVALID,
                         view.origin(),
-                        "a wave has one of selector, percent and count; this one has %s"
+                        "a wave can have only one of selector, percent and count; this one has %s"
                                 .formatted(kinds == 0 ? "none" : "more"));
             }
             waves.add(wave);
@@ -113,8 +113,7 @@ final class PolicyDecoder {
             issues.error(
                     IssueCode.WAVE_INVALID,
                     view.at(field),
-                    "%s is that of all agents up to this wave, so it must be above %d"
-                            .formatted(field, reached));
+                    "%s is cumulative, so it must be above %d".formatted(field, reached));
         }
         return Math.max(value.orElse(0), reached);
     }

@@ -25,25 +25,25 @@ final class PolicyFields {
     private static final ObjectType WAVE =
             object(
                             required("name", TEXT, "Unique in the policy."),
-                            optional("selector", SELECTOR, "Agents of the wave.")
+                            optional("selector", SELECTOR, "Agents in the wave.")
                                     .wrongIs(IssueCode.SELECTOR_INVALID),
                             optional(
                                     "percent",
                                     new IntType(1, 100),
-                                    "Share of all agents up to this wave, so it grows from wave to"
-                                            + " wave."),
+                                    "Cumulative percentage of agents; must increase from wave to wave."),
                             optional(
                                     "count",
                                     new IntType(1, 1_000_000),
-                                    "Number of agents up to this wave, so it grows from wave to"
-                                            + " wave."),
-                            optional("requireApproval", BOOL, "Whether a person starts the wave.")
+                                    "Cumulative number of agents; must increase from wave to wave."),
+                            optional(
+                                            "requireApproval",
+                                            BOOL,
+                                            "Whether the wave needs approval to start.")
                                     .or(NO),
                             optional(
                                             "checks",
                                             list(CheckFields.CHECK),
-                                            "What has to hold before the next wave begins, at most"
-                                                    + " 10.")
+                                            "Checks that must pass before the next wave starts; at most 10.")
                                     .wrongIs(IssueCode.CHECK_INVALID))
                     .exactlyOne("selector", "percent", "count");
 
@@ -51,69 +51,80 @@ final class PolicyFields {
             object(
                     optional("days", list(text(TextForm.WEEKDAY)), "Every day when empty."),
                     required(
-                            "start", text(TextForm.TIME_OF_DAY), "Begin of the window, in quotes."),
+                            "start", text(TextForm.TIME_OF_DAY), "Start of the window, in quotes."),
                     required(
                             "end",
                             text(TextForm.TIME_OF_DAY),
                             "End of the window, in quotes; on the next day when it is not"
                                     + " after start."),
-                    optional("timezone", TEXT, "Zone of the IANA database, or agent.").or("agent"));
+                    optional("timezone", TEXT, "IANA time zone, or agent.").or("agent"));
 
     private static final ObjectType SITE_LIMIT =
             object(
                     required(
                             "attribute",
                             TEXT,
-                            "Attribute that names the site; agents without it are one site."),
-                    required("limit", new IntType(1, 1_000_000), "Agents of a site at once."));
+                            "Attribute that names the site; agents without it count as one site."),
+                    required(
+                            "limit",
+                            new IntType(1, 1_000_000),
+                            "Maximum agents changing at once per site."));
 
     private static final ObjectType FREEZE =
             object(
-                    required("name", TEXT, "For people; a rollout that waits names it."),
-                    optional(
-                            "from", text(TextForm.WALL_TIME), "Begin of a freeze that comes once."),
+                    required(
+                            "name",
+                            TEXT,
+                            "Shown on rollouts that are waiting for the freeze to end."),
+                    optional("from", text(TextForm.WALL_TIME), "Start of a one-time freeze."),
                     optional("to", text(TextForm.WALL_TIME), "Its end."),
                     optional(
                             "days",
                             list(text(TextForm.WEEKDAY)),
-                            "Days on which a freeze begins that comes again; every day when"
-                                    + " empty."),
-                    optional("start", text(TextForm.TIME_OF_DAY), "Its begin, in quotes."),
+                            "Days on which a recurring freeze starts; every day if empty."),
+                    optional("start", text(TextForm.TIME_OF_DAY), "Start time, in quotes."),
                     optional(
                             "end",
                             text(TextForm.TIME_OF_DAY),
-                            "Its end, in quotes; on the next day when it is not after start."),
-                    optional("timezone", TEXT, "Zone of the IANA database, or agent.").or("agent"));
+                            "End time, in quotes; on the next day when it is not after start."),
+                    optional("timezone", TEXT, "IANA time zone, or agent.").or("agent"));
 
     static final ObjectType SPEC =
             object(
                     DISPLAY_NAME,
-                    optional("waves", list(WAVE), "Waves in order; one of all agents when missing.")
+                    optional(
+                                    "waves",
+                                    list(WAVE),
+                                    "Waves, in order; defaults to a single wave with all agents.")
                             .wrongIs(IssueCode.WAVE_INVALID),
-                    optional("maxConcurrent", COUNT, "Agents changing at once; 0 is any number.")
+                    optional(
+                                    "maxConcurrent",
+                                    COUNT,
+                                    "Maximum agents changing at once; 0 means unlimited.")
                             .or(Value.of(0)),
                     optional(
                             "maxConcurrentPer",
                             SITE_LIMIT,
-                            "How many agents of a site change at once; any number when missing."),
+                            "Concurrency per site; unlimited if omitted."),
                     optional(
                             "approval",
                             object(
                                     optional(
                                                     "differentPerson",
                                                     BOOL,
-                                                    "Whether the author of a commit, or who chose a"
-                                                            + " version, cannot approve it.")
+                                                    "Prevents people from approving their own commit or version choice.")
                                             .or(NO)),
-                            "Who may approve a wave; every operator when missing."),
+                            "Who may approve a wave; any operator if omitted."),
                     optional("healthWait", DURATION, "How long an agent must stay healthy.")
                             .or("60s"),
                     optional(
                             "applyTimeout",
                             TIMEOUT,
-                            "Longest time for an agent to change; 10m for configurations and 30m"
-                                    + " for versions when missing."),
-                    optional("offlineGracePeriod", DURATION, "Then an offline agent is skipped.")
+                            "Timeout per agent; defaults to 10m for configurations and 30m for versions."),
+                    optional(
+                                    "offlineGracePeriod",
+                                    DURATION,
+                                    "How long to wait before skipping an offline agent.")
                             .or("15m"),
                     optional(
                             "failureThreshold",
@@ -121,38 +132,42 @@ final class PolicyFields {
                                     optional(
                                                     "maxFailed",
                                                     COUNT,
-                                                    "Failed agents of a wave; 0 switches it off.")
+                                                    "Number of failed agents in a wave; 0 disables it.")
                                             .or(Value.of(0)),
                                     optional(
                                                     "maxFailedPercent",
                                                     new IntType(0, 100),
-                                                    "Share of failed agents of a wave; 0 switches"
-                                                            + " it off.")
+                                                    "Percentage of failed agents in a wave; 0 disables it.")
                                             .or(Value.of(0))),
-                            "When a wave has failed; one agent counts when both are 0."),
+                            "When a wave fails. If both are 0, one failed agent is enough."),
                     optional(
                                     "requireRunningProof",
                                     BOOL,
-                                    "Whether an agent fails that runs something else than the"
-                                            + " configuration that it was offered.")
+                                    "Whether an agent fails if its effective configuration differs from the offered one.")
                             .or(Value.of(true)),
-                    optional("onFailure", choice("pause", "rollback"), "What happens then.")
+                    optional(
+                                    "onFailure",
+                                    choice("pause", "rollback"),
+                                    "What happens when a wave fails.")
                             .or("pause"),
-                    optional("timezoneAttribute", TEXT, "Attribute with the IANA zone of an agent.")
+                    optional(
+                                    "timezoneAttribute",
+                                    TEXT,
+                                    "Attribute that holds an agent's IANA time zone.")
                             .or("site.timezone"),
                     optional(
                             "defaultTimezone",
                             TEXT,
-                            "Zone of the IANA database of agents without that attribute."),
+                            "IANA time zone for agents without that attribute."),
                     optional(
                                     "maintenanceWindows",
                                     list(WINDOW),
-                                    "When agents may begin to change; always when missing.")
+                                    "When agents may start changing; any time if omitted.")
                             .wrongIs(IssueCode.WINDOW_INVALID),
                     optional(
                                     "freezes",
                                     list(FREEZE),
-                                    "When no agent begins to change, whatever the windows say.")
+                                    "Periods when no agent starts changing, even during a window.")
                             .wrongIs(IssueCode.WINDOW_INVALID));
 
     private PolicyFields() {}

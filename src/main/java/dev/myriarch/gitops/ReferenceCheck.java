@@ -85,7 +85,7 @@ final class ReferenceCheck {
             issues.error(
                     IssueCode.POLICY_NOT_FOUND,
                     fleet.meta().at(path),
-                    "no rollout policy has the name \"%s\"%s"
+                    "no rollout policy named \"%s\"%s"
                             .formatted(name, Nearest.hint(name, snapshot.policyNames())));
         }
     }
@@ -112,7 +112,8 @@ final class ReferenceCheck {
             issues.warning(
                     IssueCode.EXECUTOR_INVALID,
                     fleet.meta().at("spec.update.executorRef"),
-                    "the executor %s takes no executorRef; it is ignored".formatted(type.text()));
+                    "the executor %s does not use executorRef; it is ignored"
+                            .formatted(type.text()));
             return;
         }
         Optional<Executor> executor = snapshot.executor(name.get());
@@ -123,7 +124,7 @@ final class ReferenceCheck {
             issues.error(
                     IssueCode.EXECUTOR_NOT_FOUND,
                     fleet.meta().at("spec.update.executorRef"),
-                    "no executor has the name \"%s\"%s"
+                    "no executor named \"%s\"%s"
                             .formatted(
                                     name.get(),
                                     Nearest.hint(name.get(), snapshot.executorNames())));

@@ -27,7 +27,7 @@ import java.util.Optional;
 /** Reads the files of a repository. Confined to one call. */
 public final class RepositoryParser {
     static final String TOO_LONG =
-            "checking the repository takes too long; make it smaller or raise gitops.timeBudget";
+            "validating the repository timed out; make it smaller or raise gitops.timeBudget";
 
     /** Bytes of a file that may be an empty one. */
     private static final int SMALL = 1_024;
@@ -109,7 +109,7 @@ public final class RepositoryParser {
             issues.error(
                     IssueCode.REPOSITORY_TOO_COMPLEX,
                     file,
-                    "the files hold more than %d keys and values".formatted(MAX_NODES));
+                    "the files contain more than %d keys and values".formatted(MAX_NODES));
             return false;
         }
         return true;
@@ -120,7 +120,7 @@ public final class RepositoryParser {
             issues.error(
                     IssueCode.NOT_REGULAR_FILE,
                     beginning,
-                    "the file is kept in Git LFS, which is not read; commit the file itself");
+                    "the file is stored in Git LFS, which is not supported; commit the file itself");
             return true;
         }
         List<YamlNode> documents;
@@ -137,7 +137,7 @@ public final class RepositoryParser {
             issues.warning(
                     IssueCode.MISSING_FIELD,
                     beginning,
-                    "the file is empty; delete it when that is meant");
+                    "the file is empty; delete it if that is intended");
         }
         for (YamlNode document : documents) {
             if (!count(count(document), beginning)) {
@@ -175,7 +175,7 @@ public final class RepositoryParser {
             issues.error(
                     IssueCode.INVALID_FIELD,
                     place,
-                    "a document is a map with apiVersion, kind, metadata and spec");
+                    "a document must be a map with apiVersion, kind, metadata and spec");
             return;
         }
         if (isBareSample(map, file.file())) {
@@ -220,7 +220,7 @@ public final class RepositoryParser {
                     at(map, "apiVersion", place),
                     versioned
                             ? "apiVersion must be " + Brand.API_VERSION
-                            : "the field apiVersion is required; it is " + Brand.API_VERSION);
+                            : "the field apiVersion is required; set it to " + Brand.API_VERSION);
             return Optional.empty();
         }
         Optional<String> text = text(map, "kind");
@@ -233,7 +233,7 @@ public final class RepositoryParser {
                     at(map, "kind", place),
                     (map.get("kind").isPresent()
                                     ? "kind must be one of "
-                                    : "the field kind is required; it is one of ")
+                                    : "the field kind is required; use one of ")
                             + String.join(", ", names)
                             + hint);
         }
@@ -271,8 +271,8 @@ public final class RepositoryParser {
                     IssueCode.INVALID_FIELD,
                     origin.at(origin.line(), origin.column(), "kind"),
                     inSamples
-                            ? "only sample agents belong below " + SAMPLES
-                            : "sample agents belong below " + SAMPLES);
+                            ? "only sample agents belong under " + SAMPLES
+                            : "sample agents belong under " + SAMPLES);
         }
     }
 
@@ -285,7 +285,7 @@ public final class RepositoryParser {
             issues.error(
                     IssueCode.DUPLICATE_OBJECT,
                     origin,
-                    "%s is also in %s, line %d"
+                    "%s is also defined in %s, line %d"
                             .formatted(origin.object(), first.file(), first.line()));
         }
         return first == null;

@@ -27,7 +27,7 @@ public interface RepositorySource {
      */
     default Fetch fetchBranch(String branch) {
         return new Fetch.Failed(
-                "the repository of this server is a folder and has no branches; send files");
+                "this server's repository is a folder and has no branches; send files instead");
     }
 
     /** What a look gave. */

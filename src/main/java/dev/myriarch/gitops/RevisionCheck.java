@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 final class RevisionCheck {
     private static final String TOO_MANY =
-            "%s was not begun, because earlier ones have still not ended; restart this replica";
+            "%s did not start because earlier attempts are still running; restart this replica";
 
     private final InstantSource clock;
     private final Duration budget;
@@ -65,7 +65,7 @@ final class RevisionCheck {
         Instant end = clock.instant().plus(budget);
         // The check looks at the time itself, and then can say where it was.
         Duration limit = budget.plus(budget.dividedBy(4));
-        String name = "the check of this revision";
+        String name = "validating this revision";
         return switch (checking.await(
                 () ->
                         SyncDecision.decide(
@@ -125,12 +125,12 @@ final class RevisionCheck {
     static String ended(String work, Throwable failure) {
         return failure instanceof MyriarchException known
                 ? "%s failed: %s".formatted(work, known.getMessage())
-                : "%s ended with %s; the log of the leader says more"
+                : "%s failed with %s; see the leader's log"
                         .formatted(work, failure.getClass().getSimpleName());
     }
 
     private static String overdue(String work, Duration limit) {
-        return "%s has not ended within %d seconds and was given up; the log of the leader says more"
+        return "%s timed out after %d seconds; see the leader's log"
                 .formatted(work, Math.max(1, limit.toSeconds()));
     }
 }

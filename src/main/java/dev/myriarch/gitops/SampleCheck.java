@@ -121,8 +121,8 @@ final class SampleCheck {
                 issues.warning(
                         IssueCode.BRIDGE_SELECTED,
                         fleet.meta().at("spec.selector"),
-                        "the selector also takes an OpAMP Bridge, which stays locked; select on"
-                                + " what a Bridge does not report, such as os.type");
+                        "the selector also matches an OpAMP Bridge, which stays locked; select on an attribute that"
+                                + " a Bridge does not report, such as os.type");
             }
         }
         return true;
@@ -180,7 +180,7 @@ final class SampleCheck {
             issues.error(
                     IssueCode.REPOSITORY_TOO_COMPLEX,
                     sample.meta().origin(),
-                    "fleets and sample agents give more than %d renderings"
+                    "fleets and sample agents produce more than %d renderings"
                             .formatted(MAX_RENDERINGS));
             return false;
         }
@@ -233,7 +233,7 @@ final class SampleCheck {
             issues.info(
                     IssueCode.UNCHECKED_SETTINGS,
                     sample.meta().at("spec.collectorVersion"),
-                    "settings are not described for collector %s, so they are not checked: %s%s"
+                    "no settings schema for collector %s, so these were not checked: %s%s"
                             .formatted(
                                     version,
                                     String.join(

@@ -174,7 +174,7 @@ final class SchemaCheck {
                 IssueCode.UNKNOWN_FIELD,
                 entry.key(),
                 path,
-                "there is no field %s here%s".formatted(shown(entry.name()), hint));
+                "unknown field %s%s".formatted(shown(entry.name()), hint));
         return nearest;
     }
 
@@ -207,7 +207,7 @@ final class SchemaCheck {
                     IssueCode.INVALID_NAME,
                     node,
                     path,
-                    "%s is no name; it has 1 to 63 of a-z, 0-9 and -, and no - at either end"
+                    "%s is not a valid name; use 1 to 63 characters from a-z, 0-9 and -, with no - at either end"
                             .formatted(shown(text.get())));
         }
     }
@@ -277,7 +277,7 @@ final class SchemaCheck {
             if (entry.name().isEmpty()) {
                 error(wrong, entry.key(), child, "a key must not be empty");
             } else if (keys == KeyForm.WORD && !WORD.matcher(entry.name()).matches()) {
-                error(wrong, entry.key(), child, "a key has no spaces");
+                error(wrong, entry.key(), child, "a key must not contain spaces");
             }
             check(entry.value(), value, child);
         }

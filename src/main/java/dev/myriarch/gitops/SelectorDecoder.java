@@ -45,8 +45,7 @@ final class SelectorDecoder {
                     issues.error(
                             IssueCode.SELECTOR_INVALID,
                             view.at("values"),
-                            "a pattern is malformed; it may hold * ? [a-z] [^a-z] and \\ before a"
-                                    + " literal");
+                            "malformed pattern; it may contain * ? [a-z] [^a-z] and \\ to escape a character");
                     return Optional.empty();
                 }
             }

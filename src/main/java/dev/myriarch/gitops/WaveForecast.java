@@ -62,12 +62,12 @@ public record WaveForecast(String policy, List<Wave> waves) {
                 new Wave(
                         declared.isEmpty() ? "all" : "rest",
                         Answer.YES,
-                        declared.isEmpty() ? "it is the only wave" : "takes what is left"));
+                        declared.isEmpty() ? "it is the only wave" : "takes the remaining agents"));
         return new WaveForecast(policy, waves);
     }
 
     private static Wave forecast(RolloutPolicy.Wave wave, Map<String, String> view, boolean drawn) {
-        String unless = drawn ? ", unless a wave before it has" : "";
+        String unless = drawn ? ", unless an earlier wave takes it" : "";
         if (wave.selector().isPresent()) {
             List<String> misses = wave.selector().get().misses(view);
             return misses.isEmpty()
@@ -78,16 +78,16 @@ public record WaveForecast(String policy, List<Wave> waves) {
             return new Wave(
                     wave.name(),
                     Answer.PERHAPS,
-                    "up to %d of all agents, drawn when the rollout is created"
+                    "up to %d of all agents, picked when the rollout is created"
                             .formatted(wave.count().get()));
         }
         int percent = wave.percent().orElse(100);
         return percent == 100
-                ? new Wave(wave.name(), Answer.YES, "takes what is left")
+                ? new Wave(wave.name(), Answer.YES, "takes the remaining agents")
                 : new Wave(
                         wave.name(),
                         Answer.PERHAPS,
-                        "up to %d %% of all agents, drawn when the rollout is created"
+                        "up to %d %% of all agents, picked when the rollout is created"
                                 .formatted(percent));
     }
 }

@@ -41,7 +41,7 @@ final class WindowDecoder {
             issues.error(
                     IssueCode.WINDOW_INVALID,
                     view.at("timezone"),
-                    "the zone must be agent or one of the IANA database, such as Europe/Berlin");
+                    "the zone must be agent or an IANA time zone, such as Europe/Berlin");
         }
         return zone;
     }

@@ -84,7 +84,7 @@ final class Dialer {
                             }));
             if (head.status() / 100 != 2) {
                 throw new IOException(
-                        "the proxy does not connect to %s: it answered %d"
+                        "the proxy refused to connect to %s: it returned %d"
                                 .formatted(uri.getHost(), head.status()));
             }
             socket.setSoTimeout(0);

@@ -159,7 +159,8 @@ public final class PlanText {
         return new InstallPlan.File(
                 SemanticVersion.parseStrict(value(values, version))
                         .orElseThrow(() ->
-                                new IllegalArgumentException(version.text() + " is no version")),
+                                new IllegalArgumentException(
+                                        version.text() + " is not a valid version")),
                 value(values, url),
                 new Secret(value(values, grant)));
     }

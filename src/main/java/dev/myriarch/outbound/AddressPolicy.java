@@ -18,16 +18,16 @@ final class AddressPolicy {
                     range("::1/128", "this machine"),
                     range("0.0.0.0/8", "this machine"),
                     range("::/128", "this machine"),
-                    range("169.254.0.0/16", "link-local, where clouds keep credentials"),
+                    range("169.254.0.0/16", "link-local, used by cloud metadata services"),
                     range("fe80::/10", "link-local"),
                     // Looks public, and answers every virtual machine there with its credentials.
-                    range("168.63.129.16/32", "the host of a virtual machine at Azure"),
+                    range("168.63.129.16/32", "the Azure VM host"),
                     range("10.0.0.0/8", "private"),
                     range("172.16.0.0/12", "private"),
                     range("192.168.0.0/16", "private"),
                     range("fc00::/7", "private"),
                     range("fec0::/10", "private"),
-                    range("100.64.0.0/10", "of a carrier's own network"),
+                    range("100.64.0.0/10", "carrier-grade NAT"),
                     range("192.0.0.0/24", "reserved"),
                     range("192.0.2.0/24", "reserved"),
                     range("198.18.0.0/15", "reserved"),
@@ -36,8 +36,8 @@ final class AddressPolicy {
                     range("224.0.0.0/4", "multicast"),
                     range("ff00::/8", "multicast"),
                     range("240.0.0.0/4", "reserved"),
-                    range("2001::/32", "a tunnel to an address inside it"),
-                    range("2002::/16", "a tunnel to an address inside it"),
+                    range("2001::/32", "a tunnel to an embedded address"),
+                    range("2002::/16", "a tunnel to an embedded address"),
                     range("2001:db8::/32", "reserved"));
 
     /** All public IPv6 addresses are in it. */

@@ -78,7 +78,7 @@ public final class HttpCaller {
         if (refused.isPresent()) {
             throw new OutboundException(
                     Kind.REFUSED,
-                    "%s leads to %s, where it may not lead to"
+                    "%s redirects to %s, which is not allowed"
                             .formatted(call.uri().getHost(), refused.get().getHost()));
         }
         return next;
@@ -111,7 +111,8 @@ public final class HttpCaller {
                     connection);
         } catch (IOException e) {
             if (connection == null) {
-                throw new OutboundException(Kind.TIMEOUT, "no time is left to call", e);
+                throw new OutboundException(
+                        Kind.TIMEOUT, "timed out before the request was sent", e);
             }
             connection.close();
             throw connection.explain(e);
@@ -135,7 +136,7 @@ public final class HttpCaller {
             case "http" -> false;
             default ->
                     throw new OutboundException(
-                            Kind.REFUSED, "only addresses with http and https are called");
+                            Kind.REFUSED, "only http and https URLs are supported");
         };
     }
 
@@ -171,7 +172,7 @@ public final class HttpCaller {
         if (status / 100 != 2) {
             throw new OutboundException(
                     Kind.UNREACHABLE,
-                    "the proxy does not connect to %s: it answered %d"
+                    "the proxy refused to connect to %s: it returned %d"
                             .formatted(uri.getHost(), status));
         }
     }

@@ -128,13 +128,10 @@ public final class Outbound {
             throw new OutboundException(Kind.BROKEN, "the call was interrupted", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof UnknownHostException
-                    ? new OutboundException(
-                            Kind.UNREACHABLE, "the host " + host + " is not known", e)
-                    : new OutboundException(
-                            Kind.UNREACHABLE, "the host " + host + " cannot be looked up", e);
+                    ? new OutboundException(Kind.UNREACHABLE, "unknown host " + host, e)
+                    : new OutboundException(Kind.UNREACHABLE, "cannot resolve host " + host, e);
         } catch (TimeoutException | IOException late) {
-            throw new OutboundException(
-                    Kind.TIMEOUT, "nobody said in time where the host " + host + " is", late);
+            throw new OutboundException(Kind.TIMEOUT, "DNS lookup of " + host + " timed out", late);
         }
     }
 
@@ -146,7 +143,8 @@ public final class Outbound {
             InetAddress first = found.getFirst();
             throw new OutboundException(
                     Kind.REFUSED,
-                    "%s is not called: its address %s is not a public one (%s). If the server may call it, name its network in outbound.allowedCidrs"
+                    ("%s is blocked: its address %s is not public (%s). To allow it, add its network to"
+                                    + " outbound.allowedCidrs")
                             .formatted(
                                     host,
                                     first.getHostAddress(),
@@ -161,7 +159,8 @@ public final class Outbound {
             throws OutboundException {
         if (port > HIGHEST_PORT) {
             throw new OutboundException(
-                    Kind.REFUSED, "%s has no port %d; the last is 65535".formatted(host, port));
+                    Kind.REFUSED,
+                    "%s: port %d is out of range; the maximum is 65535".formatted(host, port));
         }
         IOException failure = new IOException("the host has no address");
         for (int i = 0; i < addresses.size(); i++) {
@@ -181,7 +180,7 @@ public final class Outbound {
         }
         throw new OutboundException(
                 Kind.UNREACHABLE,
-                "%s does not take connections on port %d".formatted(host, port),
+                "%s is not accepting connections on port %d".formatted(host, port),
                 failure);
     }
 

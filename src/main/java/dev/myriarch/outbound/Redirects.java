@@ -34,7 +34,7 @@ final class Redirects {
         if (isHttps(call.uri()) && !isHttps(target)) {
             throw new OutboundException(
                     Kind.REFUSED,
-                    "%s leads from https to http, which is not followed"
+                    "%s redirects from https to http, which is not allowed"
                             .formatted(call.uri().getHost()));
         }
         Map<String, String> headers = new TreeMap<>(call.headers());
@@ -52,7 +52,7 @@ final class Redirects {
             return URI.create(text.replaceFirst("#.*", ""));
         } catch (IllegalArgumentException e) {
             throw new OutboundException(
-                    Kind.BROKEN, from.getHost() + " leads to an address that is none", e);
+                    Kind.BROKEN, from.getHost() + " redirects to an invalid URL", e);
         }
     }
 

@@ -89,7 +89,8 @@ final class TimedConnection implements AutoCloseable {
         if (expired) {
             return new OutboundException(
                     Kind.TIMEOUT,
-                    "%s gave no whole answer within %s".formatted(host, Words.of(limits.time())),
+                    "%s did not send a complete response within %s"
+                            .formatted(host, Words.of(limits.time())),
                     failure);
         }
         if (failure instanceof SocketTimeoutException) {
@@ -100,13 +101,13 @@ final class TimedConnection implements AutoCloseable {
         }
         if (ClientAnswer.isTooLarge(failure)) {
             return new OutboundException(
-                    Kind.TOO_LARGE, "the answer of %s is too large".formatted(host), failure);
+                    Kind.TOO_LARGE, "the response from %s is too large".formatted(host), failure);
         }
         return failure instanceof SSLException
                 ? TlsReason.of(host, failure)
                 : new OutboundException(
                         Kind.BROKEN,
-                        "the connection to %s ended before the answer did, or the answer is no HTTP"
+                        "the connection to %s closed mid-response, or the response is not HTTP"
                                 .formatted(host),
                         failure);
     }

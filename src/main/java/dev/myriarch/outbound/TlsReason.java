@@ -15,7 +15,7 @@ final class TlsReason {
     private TlsReason() {}
 
     static OutboundException of(String host, Throwable failure) {
-        String reason = "no secure connection to " + host + " could be made";
+        String reason = "could not establish a secure connection to " + host;
         @Nullable Throwable cause = failure;
         for (int level = 0; level < DEPTH && cause != null; level++) {
             String found = found(host, cause);
@@ -32,14 +32,13 @@ final class TlsReason {
         return switch (cause) {
             case CertificateExpiredException _ -> "the certificate of " + host + " has expired";
             case CertificateNotYetValidException _ ->
-                    "the certificate of %s is not valid yet; compare the clocks".formatted(host);
+                    "the certificate of %s is not valid yet; check the clocks".formatted(host);
             case CertPathBuilderException _ ->
-                    ("the certificate of %s is from an authority that is not known here; name its"
-                                    + " file, such as in outbound.caFile")
+                    "the certificate of %s is signed by an unknown authority; add the CA, for example in outbound.caFile"
                             .formatted(host);
             case CertificateException named
                     when String.valueOf(named.getMessage()).startsWith("No ") ->
-                    "the certificate is not for " + host;
+                    "the certificate is not valid for " + host;
             default -> "";
         };
     }

@@ -76,17 +76,17 @@ public final class ActionRules {
     /** Why the action takes a reason; empty when it does not. */
     private static Optional<String> whyReason(RolloutView view, OperatorAction action) {
         if (action == OperatorAction.OVERRIDE_FREEZE) {
-            return Optional.of("a freeze is overridden only with a reason");
+            return Optional.of("overriding a freeze requires a reason");
         }
         if (OperatorSteps.goesOn(action) && ConfigGate.isHeld(view.rollout())) {
             return Optional.of(
-                    "the version does not take the configuration; give a reason to go on");
+                    "the configuration is incompatible with this version; give a reason to continue");
         }
         return action == OperatorAction.RESUME
                 ? CheckSteps.stuck(view.rollout(), view.policy()).stream()
                         .findFirst()
                         .map(check ->
-                                "the check %s has not passed; give a reason to go on without it"
+                                "check %s has not passed; give a reason to skip it"
                                         .formatted(check.name()))
                 : Optional.empty();
     }
@@ -96,19 +96,19 @@ public final class ActionRules {
             return Optional.of(over(status));
         }
         if (view.policy().gates().freezes().isEmpty()) {
-            return Optional.of("the policy of the rollout has no freeze");
+            return Optional.of("the rollout's policy has no freezes");
         }
         return view.rollout().annotations().entries().containsKey(Context.FREEZE_OVERRIDE)
-                ? Optional.of("the freezes are overridden already")
+                ? Optional.of("the freezes are already overridden")
                 : Optional.empty();
     }
 
     private static Optional<String> pause(RolloutStatus status) {
         return switch (status) {
             case PENDING, RUNNING, WAITING_APPROVAL -> Optional.empty();
-            case PAUSED -> Optional.of("the rollout is paused already");
-            case FAILED -> Optional.of("the rollout has failed, so nothing moves that could pause");
-            case ROLLING_BACK -> Optional.of("a rollback is not paused; abort it instead");
+            case PAUSED -> Optional.of("the rollout is already paused");
+            case FAILED -> Optional.of("the rollout has failed, so there is nothing to pause");
+            case ROLLING_BACK -> Optional.of("a rollback cannot be paused; abort it instead");
             case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> Optional.of(over(status));
         };
     }
@@ -118,7 +118,7 @@ public final class ActionRules {
             case WAITING_APPROVAL -> Optional.empty();
             case PAUSED -> Optional.of("the rollout is paused; resume it first");
             case PENDING, RUNNING, FAILED, ROLLING_BACK ->
-                    Optional.of("no wave waits for approval; " + is(status));
+                    Optional.of("no wave is waiting for approval; " + is(status));
             case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> Optional.of(over(status));
         };
     }
@@ -126,8 +126,8 @@ public final class ActionRules {
     private static Optional<String> rollback(RolloutStatus status) {
         return switch (status) {
             case RUNNING, WAITING_APPROVAL, PAUSED, FAILED -> Optional.empty();
-            case PENDING -> Optional.of("no agent was started yet; abort the rollout instead");
-            case ROLLING_BACK -> Optional.of("the rollout is being rolled back already");
+            case PENDING -> Optional.of("no agent has started yet; abort the rollout instead");
+            case ROLLING_BACK -> Optional.of("the rollout is already being rolled back");
             case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED ->
                     Optional.of(over(status) + "; revert the change in Git instead");
         };
@@ -141,7 +141,7 @@ public final class ActionRules {
                     view.rollout().change().kind() == RolloutKind.VERSION
                             ? again(view, view.rollout().counts().of(TargetStatus.CANCELLED))
                             : Optional.of(over(status));
-            case PENDING -> Optional.of("no agent was started yet");
+            case PENDING -> Optional.of("no agent has started yet");
             case ROLLING_BACK -> Optional.of("the rollout is being rolled back");
             case ROLLED_BACK, SUPERSEDED -> Optional.of(over(status));
         };
@@ -159,7 +159,7 @@ public final class ActionRules {
     }
 
     private static String over(RolloutStatus status) {
-        return "the rollout is over: " + words(status);
+        return "the rollout has finished: " + words(status);
     }
 
     private static String is(RolloutStatus status) {

@@ -88,7 +88,7 @@ final class ApplyRules {
     static Becomes refused(Context context, RolloutTarget target, String error) {
         String text =
                 switch (context.kind()) {
-                    case CONFIG -> "the agent refused the configuration";
+                    case CONFIG -> "the agent rejected the configuration";
                     case VERSION -> "the updater could not install the version";
                 };
         return failed(context, target, refusal(context), withError(text, error));

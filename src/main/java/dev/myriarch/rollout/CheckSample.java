@@ -87,7 +87,7 @@ public record CheckSample(
                     finite(value),
                     Optional.empty(),
                     Outcome.NO_DATA,
-                    "the query gave nothing for the time when the wave began");
+                    "the query returned no data for the start of the wave");
         }
         boolean holds = condition.holds(compared.get());
         return new CheckSample(

@@ -44,7 +44,7 @@ public final class CheckWords {
         return switch (state.standing()) {
             case PASSED -> passes;
             case FAILED -> last;
-            case OVERRIDDEN -> "an operator went on without it: " + last;
+            case OVERRIDDEN -> "skipped by an operator: " + last;
             case CHECKING -> last + now.map(at -> next(state, at)).orElse("");
         };
     }
@@ -79,9 +79,8 @@ public final class CheckWords {
                                 open.get().since(),
                                 Optional.empty(),
                                 open.get().isUnanswered(check)
-                                        ? "it answers, or an operator pauses the rollout and resumes"
-                                                + " it with a reason"
-                                        : "it passes, or fails the wave when it still does not after %s"
+                                        ? "it responds, or an operator pauses the rollout and resumes it with a reason"
+                                        : "it passes, or times out after %s and fails the wave"
                                                 .formatted(GoDuration.format(check.timeout()))));
             }
         }
@@ -89,18 +88,18 @@ public final class CheckWords {
     }
 
     static String passed(CheckState state) {
-        return "the check %s has passed%s".formatted(state.name(), last(state));
+        return "check %s passed%s".formatted(state.name(), last(state));
     }
 
     static String failed(String wave, CheckState state) {
-        return "the check %s of the wave %s failed%s".formatted(state.name(), wave, last(state));
+        return "check %s in wave %s failed%s".formatted(state.name(), wave, last(state));
     }
 
     /**
      * @param reason of the operator, may be empty
      */
     static String overridden(CheckState state, String reason) {
-        return "goes on without the check %s%s%s"
+        return "skipped check %s%s%s"
                 .formatted(state.name(), last(state), reason.isBlank() ? "" : "; " + reason);
     }
 

@@ -70,7 +70,7 @@ public interface ConfigGate {
                             RolloutEvent.bySystem(
                                     now,
                                     "config_unchecked",
-                                    "nothing describes the settings of these in %s, so they were not checked: %s"
+                                    "no settings schema for these components in %s, so they were not checked: %s"
                                             .formatted(
                                                     rollout.change().to(),
                                                     words(fit.unchecked(), ", ")))));
@@ -81,7 +81,7 @@ public interface ConfigGate {
                             RolloutEvent.bySystem(
                                     now,
                                     "config_one_way",
-                                    "a rollback would leave agents with a configuration that their present version does not take: "
+                                    "a rollback would leave agents with a configuration that their current version rejects: "
                                             + words(fit.oneWay(), "; "))));
         }
         List<Effect> effects = new ArrayList<>(plan.effects());
@@ -105,7 +105,9 @@ public interface ConfigGate {
         if (fit.issues().isEmpty()) {
             Map<String, Value> rest = new LinkedHashMap<>(rollout.annotations().entries());
             rest.remove(ANNOTATION);
-            String text = "the configurations fit %s now".formatted(rollout.change().to());
+            String text =
+                    "the configurations are now compatible with %s"
+                            .formatted(rollout.change().to());
             return Optional.of(
                     change(
                             rollout,
@@ -152,7 +154,7 @@ public interface ConfigGate {
     }
 
     private static String text(Rollout rollout, List<String> issues) {
-        return "%s does not take the configuration: %s. Mend it in Git, or resume with a reason"
+        return "%s rejects the configuration: %s. Fix it in Git, or resume with a reason"
                 .formatted(rollout.change().to(), words(issues, "; "));
     }
 

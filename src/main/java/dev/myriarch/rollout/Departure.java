@@ -43,12 +43,12 @@ final class Departure {
                                     view,
                                     moved,
                                     TargetReason.FLEET_CHANGED,
-                                    "the agent left the fleet meanwhile and came back"))
+                                    "the agent left the fleet and rejoined it"))
                     : Optional.empty();
         }
         String text =
-                current.map(other -> "the agent belongs to the fleet " + other + " now")
-                        .orElse("the agent belongs to no fleet now");
+                current.map(other -> "the agent moved to fleet " + other)
+                        .orElse("the agent no longer belongs to a fleet");
         return Optional.of(ended(context, view, moved, TargetReason.FLEET_CHANGED, text));
     }
 

@@ -60,7 +60,7 @@ final class ExecutorSteps {
             draft.effect(new Effect.CancelUpdates(view.rollout().id(), unwanted));
         }
         if (draft.status() == RolloutStatus.RUNNING && isHopeless(draft, answered)) {
-            String text = "the executor could start no agent of the wave " + draft.wave().name();
+            String text = "the executor could not start any agent in wave " + draft.wave().name();
             draft.set(RolloutStatus.FAILED, "failed", "error", text);
             draft.notify("rollout.failed", text);
         }
@@ -231,7 +231,7 @@ final class ExecutorSteps {
                                             context,
                                             target,
                                             TargetReason.EXECUTOR.text(),
-                                            "the executor could not start the way back: " + message)
+                                            "the executor could not start the rollback: " + message)
                                     .state(),
                             target.observations().returningSince(calledAt));
         };

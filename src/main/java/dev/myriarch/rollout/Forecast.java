@@ -50,7 +50,7 @@ public final class Forecast {
                     Optional.of(new Forecast(view).estimate(waiting, now));
             case PAUSED, FAILED ->
                     Optional.of(unknown("an operator has to decide how to continue"));
-            case ROLLING_BACK -> Optional.of(unknown("the agents get back what they had before"));
+            case ROLLING_BACK -> Optional.of(unknown("agents are being rolled back"));
             case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> Optional.empty();
         };
     }
@@ -105,9 +105,7 @@ public final class Forecast {
         List<String> reasons = new ArrayList<>();
         if (approvals > 0) {
             reasons.add(
-                    approvals == 1
-                            ? "a wave needs an approval"
-                            : approvals + " waves need approval");
+                    approvals == 1 ? "a wave needs approval" : approvals + " waves need approval");
         }
         reasons.add(
                 policy.maxConcurrent() == 0

@@ -15,7 +15,7 @@ final class ForwardRound {
     static Decision decide(RolloutView view, Instant now) {
         Draft draft = new Draft(view, now);
         if (draft.status() == RolloutStatus.PENDING) {
-            draft.set(RolloutStatus.RUNNING, "started", "info", "the rollout begins");
+            draft.set(RolloutStatus.RUNNING, "started", "info", "rollout started");
         }
         for (TargetView each : view.targets()) {
             if (each.target().state().status().isRunning()) {
@@ -86,7 +86,7 @@ final class ForwardRound {
         PolicySnapshot policy = draft.context().policy();
         WaveDraft wave = draft.waves().get(failed.getAsInt());
         String text =
-                "%d of %d agents of the wave %s failed; the policy stops at %s"
+                "%d of %d agents in wave %s failed; the policy stops at %s"
                         .formatted(
                                 wave.newFailures(),
                                 wave.total(),

@@ -35,35 +35,34 @@ final class FourEyes {
         if (!(view.rollout().annotations().entries().get(AUTHOR)
                 instanceof Value.Text(String authors))) {
             return Optional.of(
-                    "the policy wants another person than the author, and nobody knows who that is:"
-                            + " the commit, or one that came with it, names no e-mail address");
+                    "the policy requires someone other than the author, but the author is unknown: the commit,"
+                            + " or one synced with it, has no email address");
         }
         if (person.email().isEmpty()) {
             return Optional.of(
-                    "the policy wants another person than the author, and you are signed in without"
-                            + " a verified e-mail address");
+                    "the policy requires someone other than the author, and you are signed in without a verified"
+                            + " email address");
         }
         return authors.lines().anyMatch(person.email().get()::equalsIgnoreCase)
                 ? Optional.of(
-                        "you wrote the commit, or one that came with it, so the policy wants another"
-                                + " person")
+                        "you wrote the commit, or one synced with it, so the policy requires another person")
                 : Optional.empty();
     }
 
     /** Of a version that somebody chose. A token may be of the very person on the other side. */
     private static Optional<String> refusal(String chosenBy, String approver) {
         if (chosenBy.equals(approver)) {
-            return Optional.of("you chose the version, so the policy wants another person");
+            return Optional.of("you chose the version, so the policy requires another person");
         }
         if (!approver.startsWith(USER)) {
             return Optional.of(
-                    "the policy wants another person than the one who chose the version, and a"
-                            + " token does not say who uses it: sign in");
+                    "the policy requires another person to approve the version, and a token does not identify a"
+                            + " person: sign in");
         }
         return chosenBy.startsWith(USER)
                 ? Optional.empty()
                 : Optional.of(
-                        "the policy wants another person than the one who chose the version, and"
-                                + " that was done with a token: choose it again signed in");
+                        "the policy requires another person to approve the version, but it was chosen with a token:"
+                                + " sign in and choose it again");
     }
 }

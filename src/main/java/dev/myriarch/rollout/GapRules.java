@@ -39,7 +39,7 @@ final class GapRules {
                         context,
                         target,
                         TargetReason.OFFLINE,
-                        "the agent lost its connection while it had to stay healthy"));
+                        "the agent lost its connection during the health wait"));
     }
 
     /**

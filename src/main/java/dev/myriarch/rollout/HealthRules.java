@@ -55,7 +55,7 @@ final class HealthRules {
                     context,
                     target,
                     TargetReason.CRASH_LOOP,
-                    "crash loop: the collector keeps starting again");
+                    "crash loop: the collector keeps restarting");
         }
         Duration patience = isStart ? context.policy().timing().applyTimeout() : NEW_PROCESS;
         Instant until = since.plus(patience);
@@ -111,7 +111,7 @@ final class HealthRules {
                     context,
                     target,
                     TargetReason.RUNNING_DIFFERS,
-                    "the agent runs another configuration than it was offered: " + paths(agent));
+                    "the running configuration differs from the offered one: " + paths(agent));
         }
         return new Becomes(
                 target.state().ended(TargetStatus.SUCCEEDED, "", "", context.now()),
@@ -121,7 +121,8 @@ final class HealthRules {
     private static Becomes lostIt(Context context, RolloutTarget target, AgentView agent) {
         String text =
                 switch (context.kind()) {
-                    case CONFIG -> "the agent reports another configuration than it was offered";
+                    case CONFIG ->
+                            "the agent reports a different configuration from the one offered";
                     case VERSION -> "the collector reports version " + agent.running().version();
                 };
         return failed(context, target, TargetReason.RUNNING_DIFFERS, text);

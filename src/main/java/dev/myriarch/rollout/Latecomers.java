@@ -37,7 +37,7 @@ final class Latecomers {
         changes.add(
                 new RolloutChange.AddEvent(
                         RolloutEvent.bySystem(
-                                now, "targets_added", late.size() + " agents came later")));
+                                now, "targets_added", late.size() + " agents joined late")));
         return new Change.OfRollout(rollout.id(), rollout.state().updatedAt(), changes);
     }
 }

@@ -35,7 +35,7 @@ final class OperatorSteps {
                 if (!retry(draft, view, request)) {
                     return Decision.nothing(
                             view.rollout().state().wakeAt(),
-                            "no failed or skipped agent is to have this any more");
+                            "this change no longer applies to any failed or skipped agent");
                 }
             }
         }
@@ -64,7 +64,7 @@ final class OperatorSteps {
                 "warning",
                 Optional.empty(),
                 Optional.empty(),
-                text("the freezes do not hold for this rollout", request));
+                text("freezes are overridden for this rollout", request));
     }
 
     private static String text(String done, Requested request) {
@@ -131,7 +131,7 @@ final class OperatorSteps {
                 RolloutStatus.RUNNING,
                 "approved",
                 "info",
-                text("the wave " + draft.wave().name() + " was approved", request));
+                text("wave " + draft.wave().name() + " was approved", request));
     }
 
     /** Targets whose earlier rollback failed get another attempt. */
@@ -186,17 +186,13 @@ final class OperatorSteps {
                 "retried",
                 "info",
                 text(
-                        again.isEmpty()
-                                ? "the checks of the wave are asked again"
-                                : another(again.size()),
+                        again.isEmpty() ? "rerunning the wave's checks" : another(again.size()),
                         request));
         return true;
     }
 
     private static String another(int agents) {
-        return agents == 1
-                ? "one agent gets another attempt"
-                : agents + " agents get another attempt";
+        return agents == 1 ? "retrying 1 agent" : "retrying " + agents + " agents";
     }
 
     /** An executor does not make an update again that was taken back, so this one is another. */

@@ -24,14 +24,14 @@ final class Outdated {
         Goal goal = view.goal().get();
         return Facts.isSameVersion(goal.to(), live.rollout().change().to())
                 ? Optional.empty()
-                : Optional.of("the fleet is to have " + goal.to() + " now");
+                : Optional.of("the fleet's target version is now " + goal.to());
     }
 
     private static Optional<String> config(FleetView view, RolloutView live) {
         Set<TargetStatus> unsettled = live.rollout().unsettled();
         for (TargetView each : live.targets()) {
             if (unsettled.contains(each.target().state().status()) && isOther(view, each)) {
-                return Optional.of("Git has another configuration for these agents now");
+                return Optional.of("Git now has a different configuration for these agents");
             }
         }
         return Optional.empty();

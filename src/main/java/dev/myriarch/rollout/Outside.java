@@ -10,16 +10,16 @@ public interface Outside {
 
     /** Asks the executor; while it is asked already, nothing happens. */
     default void start(Effect.StartUpdates updates) {
-        throw new IllegalStateException("nobody can change versions here");
+        throw new IllegalStateException("version changes are not available here");
     }
 
     default void cancel(Effect.CancelUpdates updates) {
-        throw new IllegalStateException("nobody can change versions here");
+        throw new IllegalStateException("version changes are not available here");
     }
 
     /** Asks a check; while the same question is being asked, nothing happens. */
     default void ask(Effect.AskCheck question) {
-        throw new IllegalStateException("nobody can ask checks here");
+        throw new IllegalStateException("checks are not available here");
     }
 
     /** Whether the executor was asked for this rollout and has not answered yet. */

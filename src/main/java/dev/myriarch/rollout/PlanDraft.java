@@ -27,7 +27,8 @@ final class PlanDraft {
     Decision plan() {
         Optional<RolloutView> live = view.live();
         if (live.filter(PlanDraft::isUntouchable).isPresent()) {
-            return Decision.nothing(Optional.empty(), "an operator has to end the last rollout");
+            return Decision.nothing(
+                    Optional.empty(), "an operator has to resolve the previous rollout");
         }
         Optional<String> outdated = live.flatMap(each -> Outdated.why(view, each));
         outdated.ifPresent(why -> supersede(live.orElseThrow(), why));
@@ -146,7 +147,7 @@ final class PlanDraft {
                 new Effect.Notify(
                         view.nextId(),
                         "rollout.started",
-                        "the fleet %s gets %s (agents: %d)"
+                        "fleet %s will get %s (agents: %d)"
                                 .formatted(view.fleet(), words(goal.to()), lacking.size())));
         reason = lacking.size() + " agents lack " + goal.to();
     }
@@ -178,7 +179,7 @@ final class PlanDraft {
                         .filter(each -> !Latecomers.isTarget(live.rollout().id(), each))
                         .toList();
         if (!late.isEmpty()) {
-            reason = late.size() + " agents came later and join the last wave";
+            reason = late.size() + " agents joined late and were added to the last wave";
             changes.add(Latecomers.join(view, live.rollout(), late, now));
         }
     }

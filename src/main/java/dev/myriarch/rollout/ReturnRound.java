@@ -53,11 +53,11 @@ final class ReturnRound {
 
     private static void end(Draft draft, int lost) {
         if (lost == 0) {
-            String text = "every agent has again what it had before";
+            String text = "all agents were rolled back";
             draft.set(RolloutStatus.ROLLED_BACK, "rolled_back", "info", text);
             draft.notify("rollout.rolled_back", text);
         } else {
-            String text = lost + " agents did not get back to what they had before";
+            String text = lost + " agents could not be rolled back";
             draft.set(RolloutStatus.FAILED, "failed", "error", text);
             draft.notify("rollout.failed", text);
         }
@@ -106,7 +106,7 @@ final class ReturnRound {
                         state.ended(
                                 TargetStatus.SKIPPED,
                                 TargetReason.NOTHING_BEFORE.text(),
-                                "the agent had nothing else before, so it keeps what it has",
+                                "the agent has nothing to roll back to, so it stays as it is",
                                 context.now()),
                         target.observations())
                 : new Becomes(

@@ -39,7 +39,7 @@ final class ReturnRules {
                     context,
                     target,
                     ApplyRules.refusal(context).text(),
-                    ApplyRules.withError("the agent could not go back", refusal.get()));
+                    ApplyRules.withError("the agent could not roll back", refusal.get()));
         }
         if (Facts.has(context.kind(), agent, from)) {
             return ended(context, target, TargetStatus.ROLLED_BACK, "", target.state().message());
@@ -55,13 +55,13 @@ final class ReturnRules {
                     target,
                     TargetStatus.ROLLED_BACK,
                     TargetReason.OFFLINE.text(),
-                    "the agent gets its previous configuration when it is back");
+                    "the agent will get its previous configuration when it reconnects");
         }
         return failed(
                 context,
                 target,
                 TargetReason.APPLY_TIMEOUT.text(),
-                "the agent did not go back in time");
+                "the agent did not roll back in time");
     }
 
     /** Both errors matter: why it had to go back, and why it could not. */

@@ -364,6 +364,6 @@ public final class RolloutRunner {
     static MyriarchException lost(String what) {
         return new MyriarchException(
                 ErrorCode.CONFLICT,
-                "%s changed %d times while it was decided about".formatted(what, ATTEMPTS));
+                "%s changed %d times while it was being evaluated".formatted(what, ATTEMPTS));
     }
 }

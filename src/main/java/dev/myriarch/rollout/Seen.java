@@ -27,7 +27,7 @@ public record Seen(Optional<RolloutStatus> status, Optional<Integer> wave) {
         if (status.isPresent() && status.get() != now) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "the rollout is %s by now, not %s any more"
+                    "the rollout is now %s, no longer %s"
                             .formatted(now.text(), status.get().text()));
         }
         wave.ifPresent(index -> check(rollout, index));
@@ -44,13 +44,13 @@ public record Seen(Optional<RolloutStatus> status, Optional<Integer> wave) {
         if (wave.approval().isPresent()) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "the wave %s was approved already, by %s"
+                    "wave %s was already approved by %s"
                             .formatted(wave.name(), wave.approval().get().by()));
         }
         if (wave.status() != WaveStatus.WAITING_APPROVAL) {
             throw new MyriarchException(
                     ErrorCode.PRECONDITION_FAILED,
-                    "the wave %s does not wait for approval; it is %s"
+                    "wave %s is not waiting for approval; it is %s"
                             .formatted(wave.name(), wave.status().text()));
         }
     }

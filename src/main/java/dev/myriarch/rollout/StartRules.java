@@ -68,7 +68,7 @@ final class StartRules {
                 target,
                 TargetStatus.SKIPPED,
                 TargetReason.OFFLINE,
-                "the agent was not connected; it gets the change when it is back");
+                "the agent was offline; it will get the change when it reconnects");
     }
 
     private static Verdict updater(
@@ -91,7 +91,7 @@ final class StartRules {
                 TargetStatus.FAILED,
                 TargetReason.UPDATER,
                 updater.isPresent()
-                        ? "the updater of the host is not connected"
+                        ? "the host's updater is not connected"
                         : "no updater is linked to the collector");
     }
 

@@ -36,29 +36,30 @@ final class WaitingTexts {
             case FREEZE -> "changes are frozen: " + freeze(context, view);
             case OFFLINE -> "the agent is not connected";
             case CONCURRENCY ->
-                    "the policy lets %d agents change at the same time"
+                    "the policy allows %d agents to change at once"
                             .formatted(policy.maxConcurrent());
             case SITE_LIMIT ->
-                    "the policy lets %d agents of a site change at the same time"
+                    "the policy allows %d agents per site to change at once"
                             .formatted(policy.gates().siteLimit().map(SiteLimit::limit).orElse(0));
             case APPLYING ->
                     switch (context.kind()) {
                         case CONFIG -> "the agent has not confirmed the offer yet";
-                        case VERSION -> "the agent does not report the new version yet";
+                        case VERSION -> "the agent has not reported the new version yet";
                     };
             case HEALTH_WAIT -> "the agent has to stay healthy for a while";
             case RUNNING_PROOF -> "the agent is not running the offered configuration yet";
-            case RECONNECT -> "the server ended the connection and the agent is not back yet";
+            case RECONNECT ->
+                    "the server closed the connection and the agent has not reconnected yet";
             case ARTIFACT -> reason(view, "the package is being fetched");
-            case EXECUTOR -> reason(view, "the executor has not answered yet");
+            case EXECUTOR -> reason(view, "the executor has not responded yet");
             case MERGE -> reason(view, "a merge request is open");
-            case UPDATER_OFFLINE -> "the updater of the host is not connected";
+            case UPDATER_OFFLINE -> "the host's updater is not connected";
             case NO_UPDATER -> "no updater is linked to the collector";
             case WAVE -> "earlier waves have not finished";
-            case CHECK -> "the checks of the wave have not passed yet";
+            case CHECK -> "the wave's checks have not passed yet";
             case OPERATOR -> "the rollout is stopped";
             case OUTDATED -> "Git now has a newer configuration for the agent";
-            case LEADER -> "no replica leads";
+            case LEADER -> "there is no leader";
             case READ_ONLY -> "an administrator has stopped all changes";
         };
     }
@@ -86,7 +87,7 @@ final class WaitingTexts {
             case CHECK -> "they pass, or the wave fails";
             case OPERATOR -> "an operator resumes, retries, rolls back or aborts";
             case OUTDATED -> "a new rollout replaces this one";
-            case LEADER -> "a replica takes the lead, usually within seconds";
+            case LEADER -> "a replica becomes leader, usually within seconds";
             case READ_ONLY -> "an administrator allows changes again";
         };
     }
@@ -112,7 +113,7 @@ final class WaitingTexts {
                 Code.LEADER,
                 state,
                 "there is no leader, so rollouts are on hold",
-                "a replica takes the lead, usually within seconds");
+                "a replica becomes leader, usually within seconds");
     }
 
     static Waiting readOnly(Rollout.State state) {

@@ -43,7 +43,7 @@ public final class WaveAssignment {
             assigned.add(take(wave, left, total));
         }
         if (!left.isEmpty()) {
-            throw new IllegalArgumentException("the last wave does not take everybody");
+            throw new IllegalArgumentException("the last wave must cover all remaining agents");
         }
         return assigned;
     }

@@ -132,10 +132,11 @@ final class WaveSteps {
 
     private static String because(Draft draft) {
         return untried(draft)
-                .map(name -> ": no healthy agent of the wave " + name + " has tried the change")
+                .map(name -> ": no healthy agent in wave " + name + " has tried the change")
                 .or(() ->
                         passed(draft)
-                                .map(name -> ": the wave " + name + " needs one and has no agents"))
+                                .map(name ->
+                                        ": wave " + name + " requires approval but has no agents"))
                 .orElse("");
     }
 
@@ -150,8 +151,8 @@ final class WaveSteps {
             draft.nextWave();
             return true;
         }
-        draft.set(RolloutStatus.COMPLETED, "completed", "info", "every wave is over");
-        draft.notify("rollout.completed", "every wave is over");
+        draft.set(RolloutStatus.COMPLETED, "completed", "info", "all waves finished");
+        draft.notify("rollout.completed", "all waves finished");
         return false;
     }
 

@@ -42,13 +42,13 @@ final class AgentCounts {
             }
             case 400 ->
                     throw new SimException(
-                            "the server does not take the filter %s: %s"
+                            "the server rejected the filter %s: %s"
                                     .formatted(filter, detail(answer.body())));
             case 401, 403 ->
                     throw new SimException(
-                            "the server refuses the API token (%d): put a valid one into MYRIARCH_API_TOKEN"
+                            "the server rejected the API token (%d): put a valid one in MYRIARCH_API_TOKEN"
                                     .formatted(answer.statusCode()));
-            default -> throw new IOException("the API answered with " + answer.statusCode());
+            default -> throw new IOException("the API returned " + answer.statusCode());
         }
         try {
             if (Json.read(answer.body()) instanceof Value.Mapping(Map<String, Value> page)
@@ -56,9 +56,9 @@ final class AgentCounts {
                 return total.intValueExact();
             }
         } catch (JsonException | ArithmeticException noNumber) {
-            throw new IOException("the API answered with something else", noNumber);
+            throw new IOException("the API returned an unexpected response", noNumber);
         }
-        throw new IOException("the API gave no total");
+        throw new IOException("the API returned no total");
     }
 
     private static String detail(String problem) {
@@ -70,6 +70,6 @@ final class AgentCounts {
         } catch (JsonException noProblem) {
             // Something between this program and the server answered.
         }
-        return "it answered with 400";
+        return "it returned 400";
     }
 }

@@ -50,7 +50,7 @@ final class ControlServer {
         ListenAddress listen = parse("--control-listen", address);
         if (!listen.isLoopback()) {
             throw new SimException(
-                    "--control-listen %s: everybody could steer it from there; write 127.0.0.1:%d"
+                    "--control-listen %s: anyone on the network could control the simulator; use 127.0.0.1:%d"
                             .formatted(address, listen.port()));
         }
         ControlServer control = new ControlServer(simulation);
@@ -83,7 +83,7 @@ final class ControlServer {
         return ListenAddress.parse(address)
                 .orElseThrow(() ->
                         new SimException(
-                                "%s %s is no address: write HOST:PORT, such as 127.0.0.1:9090"
+                                "%s %s is not a valid address: use HOST:PORT, such as 127.0.0.1:9090"
                                         .formatted(option, address)));
     }
 
@@ -212,7 +212,7 @@ final class ControlServer {
         try {
             if (!exchange.getRequestMethod().equals(method)) {
                 throw new MyriarchException(
-                        ErrorCode.METHOD_NOT_ALLOWED, "this address takes " + method);
+                        ErrorCode.METHOD_NOT_ALLOWED, "this endpoint only accepts " + method);
             }
             body = page.make();
         } catch (MyriarchException wrong) {

@@ -72,7 +72,7 @@ final class Downloads {
         MessageDigest digest = Sha256.newDigest();
         try (InputStream body = response.body()) {
             if (response.statusCode() != 200) {
-                return Optional.of("the download was answered with " + response.statusCode());
+                return Optional.of("the download failed with status " + response.statusCode());
             }
             byte[] piece = new byte[PIECE];
             for (int count = body.read(piece); count >= 0; count = body.read(piece)) {
@@ -81,6 +81,6 @@ final class Downloads {
         }
         return MessageDigest.isEqual(digest.digest(), file.getContentHash().toByteArray())
                 ? Optional.empty()
-                : Optional.of("the archive has another SHA-256 than the offer");
+                : Optional.of("the archive's SHA-256 does not match the offer");
     }
 }

@@ -25,7 +25,8 @@ final class FileLimit {
     static void check(int connections, long limit) {
         if (connections + OTHERS > limit) {
             throw new SimException(
-                    "%d connections of agents and updaters need more open files than the %d that this process may have: run \"ulimit -Hn %d\" as root before, or play fewer: at most %d connections"
+                    ("%d agent and updater connections need more open files than the %d that this process may"
+                                    + " have: run \"ulimit -Hn %d\" as root first, or simulate fewer: at most %d connections")
                             .formatted(
                                     connections,
                                     limit,

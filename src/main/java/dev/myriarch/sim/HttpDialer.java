@@ -83,7 +83,7 @@ final class HttpDialer implements Wire.Dialer {
             lock.lock();
             try {
                 if (over) {
-                    throw new IOException("the agent does not talk to the server any more");
+                    throw new IOException("the agent has disconnected");
                 }
                 latest = latest.thenCompose(_ -> post(message));
             } finally {

@@ -23,7 +23,7 @@ final class LogLevel {
                     case "error" -> Level.SEVERE;
                     default ->
                             throw new SimException(
-                                    "--log-level %s: there are debug, info, warn and error"
+                                    "--log-level %s: must be debug, info, warn or error"
                                             .formatted(name));
                 };
         ROOT.setLevel(level);

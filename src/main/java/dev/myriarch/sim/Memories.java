@@ -38,7 +38,7 @@ final class Memories {
                 written = now;
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "cannot write down what hosts remember", e);
+            LOG.log(System.Logger.Level.WARNING, "cannot save host state", e);
         } finally {
             writing.unlock();
         }

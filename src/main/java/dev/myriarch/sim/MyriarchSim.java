@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 /** The command line of the simulator. */
 @Command(
         name = "myriarch-sim",
-        description = "Plays a fleet of agents against an OpAMP server.",
+        description = "Simulates a fleet of agents against an OpAMP server.",
         mixinStandardHelpOptions = true)
 public final class MyriarchSim {
     private static final int WIDTH = 100;

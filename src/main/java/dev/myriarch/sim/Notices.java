@@ -42,7 +42,7 @@ final class Notices {
             everConnected.set(true);
         }
         if (away.get() && away.compareAndSet(true, false)) {
-            LOG.log(Level.INFO, "the server answers again");
+            LOG.log(Level.INFO, "the server is responding again");
         }
     }
 
@@ -50,19 +50,19 @@ final class Notices {
     static String refusal(int status) {
         return switch (status) {
             case 401, 403 ->
-                    "the server refuses the enrollment token (%d): put a valid one into MYRIARCH_ENROLLMENT_TOKEN"
+                    "the server rejected the enrollment token (%d): put a valid one in MYRIARCH_ENROLLMENT_TOKEN"
                             .formatted(status);
             case 404, 405, 426 ->
-                    "nobody speaks OpAMP at this address (%d): its path is usually /v1/opamp"
+                    "no OpAMP endpoint at this URL (%d): the path is usually /v1/opamp"
                             .formatted(status);
             case 429, 503 ->
-                    "the server lets agents wait (%d); they come back when it says"
+                    "the server is throttling agents (%d); they will retry when it tells them to"
                             .formatted(status);
             default ->
                     isPage(status)
-                            ? "a web page answers at this address (%d), and no OpAMP: its path is usually /v1/opamp"
+                            ? "this URL returns a web page (%d), not OpAMP: the path is usually /v1/opamp"
                                     .formatted(status)
-                            : "the server refuses connections with status " + status;
+                            : "the server is refusing connections with status " + status;
         };
     }
 
@@ -86,14 +86,14 @@ final class Notices {
     void unreachable(String reason) {
         away.set(true);
         say(
-                "the server does not answer, agents go on trying: "
+                "the server is not responding; agents will keep retrying: "
                         + (reason.contains("plaintext connection")
-                                ? "it speaks no TLS here; write ws:// or http://"
+                                ? "this port does not use TLS; use ws:// or http://"
                                 : reason));
     }
 
     void unreadable() {
-        say("the server sent a message that is no ServerToAgent in protobuf");
+        say("the server sent a message that is not a valid ServerToAgent protobuf");
     }
 
     private void say(String problem) {

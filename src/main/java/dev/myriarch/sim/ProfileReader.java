@@ -41,7 +41,7 @@ public final class ProfileReader {
         String resource = "profiles/" + name + ".yaml";
         try (InputStream in = ProfileReader.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalArgumentException("no profile is called " + name);
+                throw new IllegalArgumentException("no profile named " + name);
             }
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             return SettingsFile.parse(text, ProfileReader::decode);

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 /** Plays agents until the time is over or somebody stops it. */
 @Command(
         name = "run",
-        description = "Connects a fleet of agents and lets them behave like real ones.",
+        description = "Connects a fleet of agents that behave like real ones.",
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
     private final Ending ending;
@@ -41,14 +41,10 @@ final class RunCommand implements Callable<Integer> {
             names = "--profile",
             paramLabel = "FILE",
             description =
-                    "What the fleet is made of: a file, or the name of a shipped profile"
-                            + " (default: mixed).")
+                    "Fleet profile: a file, or the name of a built-in profile (default: mixed).")
     private String profile = "mixed";
 
-    @Option(
-            names = "--agents",
-            paramLabel = "N",
-            description = "How many hosts there are (default: 1000).")
+    @Option(names = "--agents", paramLabel = "N", description = "Number of hosts (default: 1000).")
     private int agents = 1000;
 
     @Option(
@@ -56,7 +52,7 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "BOOL",
             arity = "0..1",
             fallbackValue = "true",
-            description = "Whether hosts have the updaters that the profile says (default: true).")
+            description = "Whether to run the profile's updaters (default: true).")
     private boolean updaters = true;
 
     @Option(
@@ -71,36 +67,35 @@ final class RunCommand implements Callable<Integer> {
             names = "--scenario",
             paramLabel = "FILE",
             description =
-                    "What happens to the fleet and what is expected then; the simulator ends with"
-                            + " it, with exit code 1 when something expected did not happen.")
+                    "Scenario of events and expectations. The simulator exits when it ends, with code 1 if an"
+                            + " expectation was not met.")
     private @Nullable Path scenario;
 
     @Option(
             names = "--api-token",
             paramLabel = "TOKEN",
             description =
-                    "API token with which expectations of the scenario are looked up; better in"
-                            + " MYRIARCH_API_TOKEN.")
+                    "API token for checking the scenario's expectations; prefer MYRIARCH_API_TOKEN.")
     private @Nullable String apiToken;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Decides names, instance UIDs and chance (default: that of the profile).")
+            description =
+                    "Seed for names, instance UIDs and random events (default: the profile's).")
     private @Nullable Long seed;
 
     @Option(
             names = "--duration",
             paramLabel = "TIME",
-            description = "Stops after this time, such as 10m; 0 goes on (default: 0).")
+            description = "Stops after this time, such as 10m; 0 runs forever (default: 0).")
     private String duration = "0";
 
     @Option(
             names = "--state",
             paramLabel = "FILE",
             description =
-                    "Keeps what the hosts remember, so that the next run goes on where this one"
-                            + " ends.")
+                    "Saves host state, so that the next run continues where this one stopped.")
     private @Nullable Path state;
 
     @Option(
@@ -119,8 +114,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--control-listen",
             paramLabel = "HOST:PORT",
             description =
-                    "Address of this machine for /control, which shows and changes what happens"
-                            + " (default: none).")
+                    "Local address for /control, which shows and changes the simulation (default: none).")
     private @Nullable String controlListen;
 
     @Option(
@@ -174,7 +168,7 @@ final class RunCommand implements Callable<Integer> {
                 throw new SimException(reason);
             });
             if (!over.isDone() && simulation.totals().received() == 0) {
-                throw new SimException("the time is over, and the server never answered an agent");
+                throw new SimException("time ran out before the server responded to any agent");
             }
             return unmet.isEmpty() ? 0 : 1;
         } finally {
@@ -199,7 +193,7 @@ final class RunCommand implements Callable<Integer> {
                 Optional.ofNullable(given).filter(text -> !text.isBlank()).map(Secret::new);
         if (token.isEmpty() && story.filter(Scenario::asksTheServer).isPresent()) {
             throw new SimException(
-                    "the scenario expects something of the server: put an API token into MYRIARCH_API_TOKEN");
+                    "the scenario has expectations to check: put an API token in MYRIARCH_API_TOKEN");
         }
         return token;
     }
@@ -240,7 +234,7 @@ final class RunCommand implements Callable<Integer> {
                 .filter(parsed -> !parsed.isNegative())
                 .orElseThrow(() ->
                         new SimException(
-                                "--duration %s is no duration: write 30s or 10m"
+                                "--duration %s is not a valid duration: try 30s or 10m"
                                         .formatted(duration)));
     }
 
@@ -249,8 +243,7 @@ final class RunCommand implements Callable<Integer> {
             case "json" -> Progress.Form.JSON;
             case "text" -> isTerminal() ? Progress.Form.LIVE : Progress.Form.TEXT;
             default ->
-                    throw new SimException(
-                            "--output %s: there are text and json".formatted(output));
+                    throw new SimException("--output %s: must be text or json".formatted(output));
         };
     }
 

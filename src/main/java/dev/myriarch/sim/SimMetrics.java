@@ -16,7 +16,7 @@ final class SimMetrics {
     private final AtomicInteger updatersConnected = new AtomicInteger();
     private final Counter updates =
             registry.counter(
-                    "myriarch_sim_updates_total", "Updates of collectors by their end.", "result");
+                    "myriarch_sim_updates_total", "Collector updates by result.", "result");
     private final LongAdder sent = new LongAdder();
     private final LongAdder received = new LongAdder();
     private final LongAdder applied = new LongAdder();
@@ -26,13 +26,10 @@ final class SimMetrics {
     private final AnswerTimes answers = new AnswerTimes();
 
     SimMetrics() {
-        counter("agents_total", "Agents that are played.", agents);
+        counter("agents_total", "Simulated agents.", agents);
+        registry.gauge("myriarch_sim_agents_connected", "Connected agents.", connected::get);
         registry.gauge(
-                "myriarch_sim_agents_connected", "Agents with a connection.", connected::get);
-        registry.gauge(
-                "myriarch_sim_updaters_connected",
-                "Updaters with a connection.",
-                updatersConnected::get);
+                "myriarch_sim_updaters_connected", "Connected updaters.", updatersConnected::get);
         counter("messages_sent_total", "Messages to the server.", sent);
         counter("messages_received_total", "Messages from the server.", received);
         counter("configs_applied_total", "Configurations that were reported as applied.", applied);

@@ -44,7 +44,7 @@ final class StateFile {
         } catch (IOException | JsonException | IllegalArgumentException unusable) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "the simulated hosts start anew: {0} cannot be read",
+                    "the simulated hosts are starting fresh: {0} cannot be read",
                     path);
             return Map.of();
         }

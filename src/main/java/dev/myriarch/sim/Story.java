@@ -67,7 +67,7 @@ public final class Story {
                     .filter(hosts -> !simulation.meetsSomebody(hosts))
                     .isPresent()) {
                 found.add(
-                        "%s: no host of the profile is meant by these hostnames, groups, sites and share"
+                        "%s: no host in the profile matches these hostnames, groups, sites and share"
                                 .formatted(GoDuration.format(step.at())));
             }
             if (step.expectation().isPresent()) {

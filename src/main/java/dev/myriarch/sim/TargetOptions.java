@@ -30,7 +30,7 @@ final class TargetOptions {
             names = "--token",
             paramLabel = "TOKEN",
             description =
-                    "Enrollment token. Others on this machine can see it: better put it into "
+                    "Enrollment token. Others on this machine can see it; prefer "
                             + TOKEN_VARIABLE
                             + ".")
     private @Nullable String token;
@@ -38,12 +38,13 @@ final class TargetOptions {
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description = "Authorities of the server's certificate (PEM); default: those of Java.")
+            description =
+                    "CA file for the server's certificate (PEM); default: Java's trust store.")
     private @Nullable Path authorities;
 
     @Option(
             names = "--insecure-skip-verify",
-            description = "Takes any certificate of the server. For tests only.")
+            description = "Accepts any server certificate. For tests only.")
     private boolean anyCertificate;
 
     /**
@@ -64,7 +65,7 @@ final class TargetOptions {
             String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
             if (!List.of("ws", "wss", "http", "https").contains(scheme)) {
                 throw new SimException(
-                        "--server " + text + " begins with none of ws, wss, http, https" + example);
+                        "--server " + text + " must start with ws, wss, http or https" + example);
             }
             if (url.getHost() == null || url.getRawUserInfo() != null) {
                 throw new SimException("--server must have a host and no user" + example);

@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "torture",
         description =
-                "Does to any OpAMP server what happens on bad days, and prints how it takes it. Not"
-                        + " for a server that somebody needs.",
+                "Tests any OpAMP server with misbehaving agents and reports how it copes. Do not use it on a"
+                        + " production server.",
         mixinStandardHelpOptions = true)
 final class TortureCommand implements Callable<Integer> {
     @Mixin private TargetOptions target = new TargetOptions();
@@ -28,13 +28,13 @@ final class TortureCommand implements Callable<Integer> {
             names = "--max-message-bytes",
             paramLabel = "N",
             description =
-                    "The largest message that the server takes (default: 4194304, as myriarchd).")
+                    "The largest message that the server accepts (default: 4194304, as myriarchd).")
     private int maxMessageBytes = 4 << 20;
 
     @Option(
             names = "--crowd",
             paramLabel = "N",
-            description = "How many agents come at once (default: 300).")
+            description = "How many agents connect at once (default: 300).")
     private int crowd = 300;
 
     @Option(
@@ -48,13 +48,13 @@ final class TortureCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!List.of("text", "markdown").contains(output)) {
-            throw new SimException("--output %s: there are text and markdown".formatted(output));
+            throw new SimException("--output %s: must be text or markdown".formatted(output));
         }
         FileLimit.check(crowd);
         Target server = target.target();
         if (server.polls()) {
             throw new SimException(
-                    "--server %s: torture speaks WebSocket; write ws:// or wss://"
+                    "--server %s: torture requires WebSocket; use ws:// or wss://"
                             .formatted(server.url()));
         }
         check(server);
@@ -103,7 +103,7 @@ final class TortureCommand implements Callable<Integer> {
             }
         } catch (IOException nobody) {
             throw new SimException(
-                    "nobody answers at %s: %s".formatted(server.url(), nobody.getMessage()));
+                    "no response from %s: %s".formatted(server.url(), nobody.getMessage()));
         }
     }
 }

@@ -30,8 +30,8 @@ final class ConfigCommand {
     @Command(
             name = "validate",
             description = {
-                "Makes the checks of a start and lists every problem.",
-                "Exit codes: 0 the updater would start with them, 1 there are errors."
+                "Runs the startup checks and lists every problem.",
+                "Exit codes: 0 the settings are valid, 1 there are errors."
             },
             mixinStandardHelpOptions = true)
     static final class Validate implements Callable<Integer> {
@@ -71,7 +71,7 @@ final class ConfigCommand {
 
     @Command(
             name = "print",
-            description = "Prints every setting as it is in effect, with secrets hidden.",
+            description = "Prints the effective settings, with secrets hidden.",
             mixinStandardHelpOptions = true)
     static final class Print implements Callable<Integer> {
         @Mixin private final SettingsOption settings = new SettingsOption();

@@ -38,7 +38,7 @@ final class ConnectionLog {
             toldAt = now;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "no connection to {0}: {1}. The collector runs on as it is",
+                    "no connection to {0}: {1}. The collector keeps running",
                     server,
                     text);
         }

@@ -88,6 +88,6 @@ final class ContainerCommand implements Callable<Integer> {
                         new Problem(
                                 "container.supervisorCommand",
                                 Optional.empty(),
-                                "is missing: the command container starts the supervisor itself")));
+                                "is missing: the container command starts the supervisor itself")));
     }
 }

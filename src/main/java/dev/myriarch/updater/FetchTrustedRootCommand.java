@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "fetch-trusted-root",
         description = {
-            "Fetches the present keys of Sigstore, as a file for machines without a network.",
-            "When they are not genuine, the file stays as it is."
+            "Fetches Sigstore's current keys into a file for offline machines.",
+            "If verification fails, the file is left unchanged."
         },
         mixinStandardHelpOptions = true)
 final class FetchTrustedRootCommand implements Callable<Integer> {
@@ -34,7 +34,7 @@ final class FetchTrustedRootCommand implements Callable<Integer> {
     @Option(
             names = "--tuf-cache",
             paramLabel = "DIR",
-            description = "Remembers what was seen, so that later runs refuse anything older.")
+            description = "Caches metadata, so that later runs reject anything older.")
     private @Nullable Path cache;
 
     @Mixin private final TufOptions tuf = new TufOptions();

@@ -108,13 +108,13 @@ final class HostAgent {
         Duration silence = Duration.ofNanos(System.nanoTime() - aliveAt);
         return silence.compareTo(LOOK_INTERVAL.multipliedBy(3)) > 0
                 ? Optional.of(
-                        "the updater has done nothing for %d s".formatted(silence.toSeconds()))
+                        "the updater has made no progress for %d s".formatted(silence.toSeconds()))
                 : Optional.empty();
     }
 
     /** What is being done to the collector; empty while it is left alone. */
     Optional<String> changing() {
-        return state.swap().map(phase -> "the collector is being changed: " + phase);
+        return state.swap().map(phase -> "the collector is being updated: " + phase);
     }
 
     private @Nullable Runnable await(Instant until) {
@@ -159,7 +159,7 @@ final class HostAgent {
         } catch (ConfigException full) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "a restart will not know this: {0}",
+                    "this state will be lost on restart: {0}",
                     full.getMessage());
         }
     }

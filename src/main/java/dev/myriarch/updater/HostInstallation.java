@@ -68,7 +68,7 @@ final class HostInstallation {
                                 new Problem(
                                         "update.installDir",
                                         Optional.empty(),
-                                        "another updater runs with %s: end it first, or give this one a folder of its own"
+                                        "another updater is using %s: stop it first, or give this one its own folder"
                                                 .formatted(folder)))));
     }
 

@@ -100,7 +100,7 @@ final class HostView {
      */
     private String readState() throws IOException {
         if (!Files.isRegularFile(persistentState, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException("there is no state of a supervisor");
+            throw new IOException("no supervisor state found");
         }
         try (InputStream in = Files.newInputStream(persistentState, LinkOption.NOFOLLOW_LINKS)) {
             return new String(in.readNBytes(MAXIMUM_STATE + 1), StandardCharsets.UTF_8);

@@ -18,11 +18,11 @@ import picocli.CommandLine.Spec;
 /** The command line of the updater. */
 @Command(
         name = "myriarch-updater",
-        description = "Changes the version of the collector on this host when the server asks it.",
+        description = "Updates the collector on this host when the server requests it.",
         mixinStandardHelpOptions = true,
         versionProvider = MyriarchUpdater.Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Exit codes: 0 done, 1 it did not work or the answer is no, 2 wrong usage."})
+        footer = {"", "Exit codes: 0 success, 1 failure or a negative result, 2 usage error."})
 public final class MyriarchUpdater {
     private static final int WIDTH = 100;
 

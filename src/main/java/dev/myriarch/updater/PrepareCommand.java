@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "prepare",
         hidden = true,
-        description = "Loads and verifies the package that is asked for on the standard input.")
+        description = "Downloads and verifies the package requested on standard input.")
 final class PrepareCommand implements Callable<Integer> {
     @Mixin private final SettingsOption settings = new SettingsOption();
 

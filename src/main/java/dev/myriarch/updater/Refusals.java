@@ -14,7 +14,7 @@ final class Refusals {
     static String explain(int status, ServerAccess access) {
         return switch (status) {
             case 401, 403 ->
-                    "the server does not accept the enrollment token (%d): put a valid one into %s"
+                    "the server rejected the enrollment token (%d): put a valid one in %s"
                             .formatted(
                                     status,
                                     access.tokenFile()
@@ -24,10 +24,10 @@ final class Refusals {
             case 404 ->
                     "the server has no OpAMP endpoint at %s (404): correct server.endpoint"
                             .formatted(access.endpoint().getPath());
-            case 407 -> "the proxy wants a password (407): let it allow this host";
-            case 429, 503 -> "the server is busy (%d): nothing is to be done".formatted(status);
+            case 407 -> "the proxy requires authentication (407): configure it to allow this host";
+            case 429, 503 -> "the server is busy (%d): will retry".formatted(status);
             default ->
-                    "the server answered %d: look at its log, and at proxies in between"
+                    "the server returned %d: check its log and any proxies in between"
                             .formatted(status);
         };
     }
@@ -37,8 +37,7 @@ final class Refusals {
             return "there is no connection";
         }
         return reason.contains("certification path")
-                ? "the certificate of the server is from an authority that is not known here: name"
-                        + " its file in server.caFile"
+                ? "the server's certificate is signed by an unknown authority: set server.caFile"
                 : reason;
     }
 }

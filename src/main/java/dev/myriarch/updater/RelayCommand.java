@@ -24,8 +24,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "relay",
         description = {
-            "Loads packages once and gives them to the updaters of this site.",
-            "It changes nothing on this host and needs no root."
+            "Downloads packages once and serves them to this site's updaters.",
+            "It changes nothing on this host and does not need root."
         },
         mixinStandardHelpOptions = true)
 final class RelayCommand implements Callable<Integer> {
@@ -54,14 +54,16 @@ final class RelayCommand implements Callable<Integer> {
         if (rules.url().isEmpty()) {
             throw problem(
                     "relay.url",
-                    "is missing: name the address where the hosts of the site reach this relay, and their site.id in relay.site");
+                    "is missing: set the URL where the site's hosts reach this relay, and their site.id in relay.site");
         }
         // An updater with the same settings has files of its own beside it.
         Path folder = Files.createDirectories(settings.stateDir().resolve("relay"));
         try (FolderLock _ =
                         FolderLock.tryLock(folder)
                                 .orElseThrow(() ->
-                                        problem("stateDir", "has a relay that runs already"));
+                                        problem(
+                                                "stateDir",
+                                                "is already in use by a running relay"));
                 Relay relay =
                         Relay.open(
                                 rules,

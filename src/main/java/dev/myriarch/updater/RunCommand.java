@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 /** The service of a host. */
 @Command(
         name = "run",
-        description = "Runs as the service of this host until it is stopped.",
+        description = "Runs as a service until stopped.",
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
     private static final System.Logger LOG = System.getLogger("dev.myriarch.updater");

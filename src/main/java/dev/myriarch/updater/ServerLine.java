@@ -95,7 +95,7 @@ final class ServerLine implements AutoCloseable {
             // Such as a token of two lines. Without an end of this try there would be no next one.
             client.close(Duration.ZERO);
             return new Attempt.Futile(
-                    "the server cannot be asked: %s. The enrollment token is one line of plain text"
+                    "cannot build the request: %s. The enrollment token must be one line of plain text"
                             .formatted(unsendable.getMessage()),
                     Optional.empty());
         }
@@ -155,7 +155,7 @@ final class ServerLine implements AutoCloseable {
                 System.getLogger(ServerLine.class.getName())
                         .log(
                                 System.Logger.Level.WARNING,
-                                "the server sent something else than OpAMP");
+                                "the server sent something other than OpAMP");
             }
         }
 

@@ -45,7 +45,8 @@ final class StateFolder {
             return fresh;
         } catch (IOException | MyriarchException unusable) {
             throw failure(
-                    "%s cannot be read: %s. Without it the server takes this updater for a new one; delete it if that is all right"
+                    ("%s cannot be read: %s. Without it the server will treat this updater as new; delete it if"
+                                    + " that is acceptable")
                             .formatted(file, unusable.getMessage()));
         }
     }
@@ -114,7 +115,7 @@ final class StateFolder {
     Connection connection() throws IOException {
         Path file = folder.resolve(CONNECTION);
         if (!Files.exists(file)) {
-            return new Connection("", "the updater does not run", "");
+            return new Connection("", "the updater is not running", "");
         }
         JsonObject told = JsonObject.readStored(Files.readString(file), file.toString());
         boolean alive =
@@ -123,7 +124,7 @@ final class StateFolder {
                         .isPresent();
         return new Connection(
                 told.text("server"),
-                alive ? told.text("trouble") : "the updater does not run",
+                alive ? told.text("trouble") : "the updater is not running",
                 told.text("since"));
     }
 

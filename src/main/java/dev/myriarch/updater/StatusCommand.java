@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "status",
         description = {
-            "Says what is installed, how the last update went, and whether the server is connected.",
-            "Exit codes: 0 connected and the collector works, 1 not so."
+            "Shows what is installed, how the last update went, and whether the server is connected.",
+            "Exit codes: 0 connected and the collector is healthy, 1 otherwise."
         },
         mixinStandardHelpOptions = true)
 final class StatusCommand implements Callable<Integer> {

@@ -13,26 +13,25 @@ final class TufOptions {
     @Option(
             names = "--tuf-url",
             paramLabel = "URL",
-            description =
-                    "A mirror, or the repository of another Sigstore; by default the public one.")
+            description = "A mirror or private Sigstore repository; defaults to the public one.")
     private @Nullable URI url;
 
     @Option(
             names = "--tuf-root",
             paramLabel = "FILE",
-            description = "A root.json of that other Sigstore, from somebody you trust.")
+            description = "The private Sigstore's root.json, from a source you trust.")
     private @Nullable Path firstRoot;
 
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description = "Authorities besides those of the system.")
+            description = "CAs to trust in addition to the system's.")
     private @Nullable Path caFile;
 
     @Option(
             names = "--proxy",
             paramLabel = "URL",
-            description = "Such as http://proxy.example.com:3128.")
+            description = "Proxy URL, such as http://proxy.example.com:3128.")
     private @Nullable URI proxy;
 
     boolean isAnyGiven() {

@@ -28,9 +28,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify-bundle",
         description = {
-            "Says whether the release workflow signed a file for a version.",
+            "Checks whether the release workflow signed a file for a version.",
             "Needs a network only with --tuf-cache.",
-            "Exit codes: 0 it did, 1 it did not, 2 wrong usage."
+            "Exit codes: 0 verified, 1 not verified, 2 usage error."
         },
         mixinStandardHelpOptions = true)
 final class VerifyBundleCommand implements Callable<Integer> {
@@ -53,16 +53,16 @@ final class VerifyBundleCommand implements Callable<Integer> {
             description = "Its .sigstore.json.")
     private @Nullable Path bundle;
 
-    @Option(names = "--version", required = true, description = "Of the release, such as 0.162.0.")
+    @Option(names = "--version", required = true, description = "Release version, such as 0.162.0.")
     private @Nullable String version;
 
     @Option(
             names = "--identity-regexp",
             paramLabel = "REGEXP",
-            description = "Who may have signed, from ^ to $; by default the upstream workflow.")
+            description = "Signer identity pattern, from ^ to $; by default the upstream workflow.")
     private String identity = IdentityPattern.UPSTREAM;
 
-    @Option(names = "--issuer", paramLabel = "URL", description = "Who vouched for the signer.")
+    @Option(names = "--issuer", paramLabel = "URL", description = "Expected OIDC issuer.")
     private String issuer = "https://token.actions.githubusercontent.com";
 
     @Option(
@@ -74,7 +74,7 @@ final class VerifyBundleCommand implements Callable<Integer> {
     @Option(
             names = "--tuf-cache",
             paramLabel = "DIR",
-            description = "Or fetch the present keys of Sigstore, and remember them there.")
+            description = "Fetch Sigstore's current keys instead, and cache them here.")
     private @Nullable Path tufCache;
 
     @Mixin private final TufOptions tuf = new TufOptions();

@@ -179,7 +179,7 @@ final class WindowsService {
                                             handle,
                                             arena.allocateFrom(ValueLayout.JAVA_INT, fields));
         } catch (Throwable e) {
-            LOG.log(System.Logger.Level.ERROR, "the service manager was not told", e);
+            LOG.log(System.Logger.Level.ERROR, "could not notify the service manager", e);
         }
     }
 

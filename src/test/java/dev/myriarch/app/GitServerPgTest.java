@@ -136,7 +136,7 @@ final class GitServerPgTest {
                     SOON,
                     () ->
                             ApiClient.text(api.get("/gitops/status"), "message")
-                                    .equals("localhost has trouble of its own: it answered 500"));
+                                    .equals("localhost returned server error 500"));
             Value status = api.get("/gitops/status");
             assertThat(ApiClient.text(status, "state")).isEqualTo("error");
             assertThat(ApiClient.text(status, "appliedCommit.sha")).isEqualTo(first);

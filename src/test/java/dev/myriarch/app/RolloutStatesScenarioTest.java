@@ -91,7 +91,7 @@ class RolloutStatesScenarioTest {
                         "stocktaking"),
                 new State("offline", "offlineGracePeriod: 1h", "not connected"),
                 new State("replaced", "healthWait: 30m", "Replaced"),
-                new State("failed", "healthWait: 1s", "could start no agent"),
+                new State("failed", "healthWait: 1s", "could not start any agent"),
                 new State("paused", "healthWait: 1s, onFailure: pause", "failed"),
                 new State("completed", "healthWait: 1s", "Completed"),
                 new State("rolled-back", "healthWait: 1s, onFailure: rollback", "Rolled back"));

@@ -208,7 +208,7 @@ class AwxRolloutPgTest {
         start(0);
 
         lab.await("the failure", each -> each.state().status() == RolloutStatus.FAILED);
-        assertThat(message()).contains("AWX gets no limit");
+        assertThat(message()).contains("cannot be used as an AWX limit");
         assertThat(awx.variablesOfJobs).isEmpty();
     }
 
@@ -246,7 +246,7 @@ class AwxRolloutPgTest {
         awx.groups = Awx.json(200, "{\"results\": [{\"id\": 9, \"name\": \"host-1\"}]}");
         start(2);
         lab.awaitStates("host-1 failed", "host-2 in_progress");
-        assertThat(message()).contains("host-1, which is a group of the AWX inventory");
+        assertThat(message()).contains("host-1, which is a group in the AWX inventory");
         assertThat(awx.launched().text("limit")).isEqualTo("host-2");
         assertThat(awx.calls)
                 .extracting(call -> call.uri().toString())
@@ -259,7 +259,7 @@ class AwxRolloutPgTest {
         awx.groups = Awx.json(403, "{}");
         start(1);
         lab.await("the failure", each -> each.state().status() == RolloutStatus.FAILED);
-        assertThat(message()).contains("let the user of the token read the inventory");
+        assertThat(message()).contains("give the token's user read access");
         assertThat(awx.variablesOfJobs).isEmpty();
     }
 

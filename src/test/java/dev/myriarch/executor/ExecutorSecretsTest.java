@@ -27,7 +27,7 @@ class ExecutorSecretsTest {
                 .isEqualTo("value of MYRIARCH_EXEC_HOOK");
         assertThatThrownBy(() -> secrets.find(variable("PATH"), HOOKS))
                 .isInstanceOf(LaunchException.class)
-                .hasMessageContaining("must begin with MYRIARCH_EXEC_");
+                .hasMessageContaining("must start with MYRIARCH_EXEC_");
     }
 
     @Test

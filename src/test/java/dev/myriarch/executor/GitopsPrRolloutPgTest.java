@@ -81,7 +81,7 @@ class GitopsPrRolloutPgTest {
         forge.end(1, "closed");
         later();
         lab.awaitStates("host-1 failed");
-        assertThat(target("host-1").state().message()).contains("closed without a merge");
+        assertThat(target("host-1").state().message()).contains("closed without merging");
 
         lab.act(OperatorAction.RETRY_FAILED);
         awaitMessage("host-1", "pull/2");
@@ -252,7 +252,7 @@ class GitopsPrRolloutPgTest {
         int calls = forge.calls().size();
 
         lab.act(OperatorAction.ROLLBACK);
-        awaitEvent("wants to be left alone");
+        awaitEvent("is rate limiting requests");
         lab.leader().runner().tick();
         assertThat(lab.leader().calls().isBusy(lab.rollout().id())).isFalse();
         assertThat(forge.calls().stream().skip(calls))
@@ -271,7 +271,7 @@ class GitopsPrRolloutPgTest {
         forge.end(2, "closed");
         later();
         lab.await("the failure", each -> each.state().status() == RolloutStatus.FAILED);
-        assertThat(target("host-1").state().message()).contains("closed without a merge");
+        assertThat(target("host-1").state().message()).contains("closed without merging");
 
         assertThat(rollBack().branch()).endsWith("/wave-0-rollback-2");
     }
@@ -281,7 +281,7 @@ class GitopsPrRolloutPgTest {
         update("github", 21);
 
         String branch = rollBack().branch();
-        awaitEvent("pull/2 gets more files");
+        awaitEvent("pull/2 is getting more files");
         later();
         lab.await(
                 "all files",
@@ -363,7 +363,7 @@ class GitopsPrRolloutPgTest {
         assertThat(lab.states())
                 .containsExactly(
                         "host-1 pending", "host-2 pending", "host-3 failed", "host-4 failed");
-        assertThat(target("host-3").state().message()).contains("names no version");
+        assertThat(target("host-3").state().message()).contains("does not contain a version");
         assertThat(target("host-4").state().message()).contains("no file host-4/values.yaml");
     }
 
@@ -379,7 +379,7 @@ class GitopsPrRolloutPgTest {
                                         "x-ratelimit-reset", List.of(String.valueOf(reset))),
                                 "{}".getBytes(StandardCharsets.UTF_8))));
         start("github", 1);
-        awaitMessage("host-1", "wants to be left alone");
+        awaitMessage("host-1", "is rate limiting requests");
         later();
         lab.leader().runner().tick();
         assertThat(forge.calls()).hasSize(1);
@@ -389,7 +389,7 @@ class GitopsPrRolloutPgTest {
         lab.clock().advance(Duration.ofMinutes(10));
         lab.awaitStates("host-1 failed");
         assertThat(target("host-1").state().message())
-                .contains("the token may not do that", "Resource not accessible");
+                .contains("the token lacks permission", "Resource not accessible");
     }
 
     /** A lie, and what the people who look at the rollout read then. */

@@ -45,8 +45,8 @@ class ImageTagTest {
 
     @ParameterizedTest
     @CsvSource({
-        "x: latest, names no version",
-        "x: 0.149, names no version",
+        "x: latest, does not contain a version",
+        "x: 0.149, does not contain a version",
         "x: otel/contrib, without a tag",
         "x: localhost:5000/contrib, without a tag",
         "x: otel/contrib:0.149.0@sha256:0123, pinned to a digest",

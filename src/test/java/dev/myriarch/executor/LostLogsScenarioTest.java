@@ -82,7 +82,7 @@ final class LostLogsScenarioTest {
             }
             Rollout rollout = fleet.rollout();
             assertThat(rollout.state().reason())
-                    .startsWith("the check volume of the wave canary failed: 0.")
+                    .startsWith("check volume in wave canary failed: 0.")
                     .contains("is not > 0.8");
             assertThat(rollout.waves().get(1).startedAt()).isEmpty();
         }

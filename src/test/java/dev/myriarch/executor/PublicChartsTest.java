@@ -69,7 +69,7 @@ class PublicChartsTest {
             assertThat(refused.text())
                     .containsAnyOf(
                             "pinned to a digest",
-                            "names no version",
+                            "does not contain a version",
                             "without a tag",
                             "is an alias");
             return false;

@@ -124,7 +124,7 @@ class UpdaterRolloutPgTest {
         fetch();
         lab.run();
         lab.await("the wait for the relay", _ -> target().state().reason().equals("artifact"));
-        assertThat(target().state().message()).startsWith("the relay of the site 0042 loads");
+        assertThat(target().state().message()).startsWith("the relay at site 0042 is downloading");
         assertThat(lab.packages().find(relay)).isPresent();
         assertThat(lab.packages().find(updater())).isEmpty();
 

@@ -151,10 +151,10 @@ class VersionRolloutPgTest {
         assertThat(lab.states()).containsExactly("host-1 pending");
         assertThat(lab.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
         assertThat(lab.rollout().state().reason())
-                .startsWith("0.149.1 does not take the configuration: ")
+                .startsWith("0.149.1 rejects the configuration: ")
                 .contains("fluentforward", "Blueprint-b.yaml:");
         assertThatThrownBy(() -> lab.act(OperatorAction.RESUME, ""))
-                .hasMessageContaining("give a reason to go on");
+                .hasMessageContaining("give a reason to continue");
         int fits = lab.fits();
         lab.run();
         assertThat(lab.fits()).as("the same revision is not rendered again").isEqualTo(fits);

@@ -228,9 +228,7 @@ final class WaveChecksPgTest {
 
         assertThat(rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
         assertThat(rollout().state().reason())
-                .isEqualTo(
-                        "the check volume of the wave canary failed: 0.5 is not > 0.8 (50, before"
-                                + " 100)");
+                .isEqualTo("check volume in wave canary failed: 0.5 is not > 0.8 (50, before 100)");
         assertThat(rollout().waves().get(1).startedAt()).isEmpty();
         assertThat(fleet.notices()).contains("rollout.paused");
         assertThat(audited()).contains("volume failed");
@@ -287,7 +285,7 @@ final class WaveChecksPgTest {
         changeCanary(OTHER_PIPELINE, health("StatusOK", "StatusOK"), 1);
         awaitSamples("volume", 1);
         assertThat(check("volume").last().orElseThrow().text())
-                .startsWith("the query gives nothing; no host is without the change");
+                .startsWith("the query returned no data; every host already has the change");
     }
 
     @Test
@@ -316,7 +314,7 @@ final class WaveChecksPgTest {
             fleet.run();
             awaitSamples("errors", 2);
             assertThat(check("errors").last().orElseThrow().text())
-                    .isEqualTo("this server could not ask; its log says why");
+                    .isEqualTo("the server could not run the check; see its log");
         }
     }
 
@@ -326,7 +324,7 @@ final class WaveChecksPgTest {
         changeCanary(OTHER_PIPELINE, health("StatusPermanentError", "StatusRecoverableError"));
         awaitSamples("errors", 1);
         assertThat(check("errors").last().orElseThrow().text())
-                .isEqualTo("receiver:nop of the pipeline logs reports errors on 1 agent (refused)");
+                .isEqualTo("receiver:nop in pipeline logs reports errors on 1 agent (refused)");
 
         fleet.clock().advance(Duration.ofMinutes(5));
         fleet.run();
@@ -340,7 +338,7 @@ final class WaveChecksPgTest {
         awaitSamples("errors", 1);
         assertThat(check("errors").standing()).isEqualTo(CheckState.Standing.CHECKING);
         assertThat(check("errors").last().orElseThrow().text())
-                .startsWith("no agent of the wave is connected");
+                .startsWith("no agent in the wave is connected");
     }
 
     @Test

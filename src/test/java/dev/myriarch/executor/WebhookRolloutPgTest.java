@@ -117,7 +117,7 @@ class WebhookRolloutPgTest {
                 .extracting(call -> body(call).text("toVersion"))
                 .containsOnly("0.149.1", "0.149.0");
         assertThat(lab.targetsOf(lab.rollout()))
-                .anyMatch(each -> each.state().message().contains("not a version number"));
+                .anyMatch(each -> each.state().message().contains("not a valid version number"));
     }
 
     @Test
@@ -242,7 +242,7 @@ class WebhookRolloutPgTest {
     @Test
     void aReceiverThatStaysBrokenIsGivenUpUntilAnOperatorTriesAgain() {
         receiver.next.addAll(Collections.nCopies(100, reply(502, "", "")));
-        fails("hooks.example.com answered 502; it was asked for 5s");
+        fails("hooks.example.com answered 502; gave up after 5s");
 
         lab.clock().advance(Duration.ofHours(1));
         receiver.next.clear();
@@ -257,7 +257,8 @@ class WebhookRolloutPgTest {
     @Test
     void aWebPageIsNoReceiver() {
         receiver.next.add(reply(200, "text/html; charset=utf-8", "<h1>Sign in</h1>"));
-        fails("hooks.example.com answered with a web page, so no receiver is behind the address");
+        fails(
+                "hooks.example.com returned a web page, so the URL does not point to a webhook receiver");
     }
 
     @Test

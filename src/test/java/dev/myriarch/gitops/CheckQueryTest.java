@@ -41,11 +41,11 @@ final class CheckQueryTest {
             value = {
                 "~ ~; the query is empty",
                 "x{h=~~\"[[ host ]]\"}; there is no [[ host ]]",
-                "x{h=~~[[ hosts ]]}; [[ hosts ]] belongs in double quotes",
-                "x{h=~~`[[ hosts ]]`}; [[ hosts ]] belongs in double quotes",
+                "x{h=~~[[ hosts ]]}; [[ hosts ]] must be in double quotes",
+                "x{h=~~`[[ hosts ]]`}; [[ hosts ]] must be in double quotes",
                 "sum(x; the bracket ( is not closed",
-                "sum(x]); the bracket ] closes none",
-                "x{a=\"b}; a text in \" does not end"
+                "sum(x]); unmatched closing bracket ]",
+                "x{a=\"b}; a string opened with \" is not closed"
             })
     void whatCannotBeRightIsSaid(String text, String problem) {
         assertThat(CheckQuery.problem(text).orElseThrow()).startsWith(problem);

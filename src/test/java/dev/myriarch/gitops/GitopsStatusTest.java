@@ -29,7 +29,7 @@ class GitopsStatusTest {
 
         assertThat(told).hasSize(2).last().isEqualTo(issue(Issue.Severity.ERROR, "Fleet/mine"));
         assertThat(told.getFirst().code()).isEqualTo("unknown_field");
-        assertThat(told.getFirst().message()).startsWith("something that other fleets need");
+        assertThat(told.getFirst().message()).startsWith("other fleets depend on");
         assertThat(told.toString()).doesNotContain("secret");
     }
 

@@ -229,9 +229,7 @@ final class GitopsSyncerPgTest {
         assertThatThrownBy(syncer::sync).hasMessage("follower");
         assertThat(store.status().state()).isEqualTo("error");
         assertThat(store.status().message())
-                .isEqualTo(
-                        "the sync ended with IllegalStateException; the log of the leader says"
-                                + " more");
+                .isEqualTo("the sync failed with IllegalStateException; see the leader's log");
         followerFails = false;
 
         assertThat(syncer.sync()).isEqualTo(new SyncOutcome.Unchanged("r1"));
@@ -392,7 +390,7 @@ final class GitopsSyncerPgTest {
                         SyncOutcome.HeldBack.class,
                         held ->
                                 assertThat(held.reason().message())
-                                        .contains("51 of the 1000 agents", "at once"));
+                                        .contains("51 of the 1000 agents", "immediately"));
 
         losses = new FleetLosses.Losses(1000, 0, 50);
         syncer.beginTerm();

@@ -20,7 +20,7 @@ final class LfsPointerTest {
                 .satisfies(issue -> {
                     assertThat(issue.code()).isEqualTo("not_regular_file");
                     assertThat(issue.file()).isEqualTo("a.yaml");
-                    assertThat(issue.message()).contains("kept in Git LFS");
+                    assertThat(issue.message()).contains("stored in Git LFS");
                 });
     }
 }

@@ -52,8 +52,7 @@ class LostApprovalsTest {
         assertThat(objection(with(GUARDED), with(weaker)))
                 .get()
                 .asString()
-                .startsWith(
-                        "the revision takes approvals by another person away from the fleet f:");
+                .startsWith("the revision removes second-person approval from fleet f:");
     }
 
     @Test

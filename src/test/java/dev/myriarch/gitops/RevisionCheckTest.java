@@ -113,6 +113,6 @@ final class RevisionCheckTest {
 
         assertThatThrownBy(() -> check.follow(() -> Deaf.await(release), SHORT))
                 .isInstanceOf(MyriarchException.class)
-                .hasMessageContaining("has not ended within");
+                .hasMessageContaining("timed out after");
     }
 }

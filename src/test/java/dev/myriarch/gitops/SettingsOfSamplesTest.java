@@ -145,8 +145,7 @@ final class SettingsOfSamplesTest {
                 .containsExactly(remark("a"), remark("c"));
         assertThat(result.issues().getFirst().message())
                 .isEqualTo(
-                        "settings are not described for collector 0.149.0, so they are not checked:"
-                                + " receiver exotic");
+                        "no settings schema for collector 0.149.0, so these were not checked: receiver exotic");
         assertThat(result.issues().getLast().message())
                 .endsWith(": exporter nop, processor batch, receiver exotic");
         assertThat(result.issues().getFirst().line()).isPositive();

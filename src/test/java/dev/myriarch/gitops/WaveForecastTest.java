@@ -22,7 +22,7 @@ final class WaveForecastTest {
         assertThat(waves("[{name: lab, selector: {matchAttributes: {site.type: lab}}}]", EDGE))
                 .containsExactly(
                         "lab no site.type is lab (the agent has edge)",
-                        "rest yes takes what is left");
+                        "rest yes takes the remaining agents");
     }
 
     @Test
@@ -35,22 +35,22 @@ final class WaveForecastTest {
 
         assertThat(waves(policy, LAB))
                 .containsExactly(
-                        "few perhaps up to 10 % of all agents, drawn when the rollout is created",
-                        "lab yes its selector matches the agent, unless a wave before it has");
+                        "few perhaps up to 10 % of all agents, picked when the rollout is created",
+                        "lab yes its selector matches the agent, unless an earlier wave takes it");
         assertThat(waves(policy, EDGE))
                 .containsExactly(
-                        "few perhaps up to 10 % of all agents, drawn when the rollout is created",
+                        "few perhaps up to 10 % of all agents, picked when the rollout is created",
                         "lab no site.type is lab (the agent has edge)",
-                        "half perhaps up to 50 % of all agents, drawn when the rollout is created",
-                        "all yes takes what is left");
+                        "half perhaps up to 50 % of all agents, picked when the rollout is created",
+                        "all yes takes the remaining agents");
     }
 
     @Test
     void aNumberOfAgentsIsDrawnToo() {
         assertThat(waves("[{name: one, count: 1}]", EDGE))
                 .containsExactly(
-                        "one perhaps up to 1 of all agents, drawn when the rollout is created",
-                        "rest yes takes what is left");
+                        "one perhaps up to 1 of all agents, picked when the rollout is created",
+                        "rest yes takes the remaining agents");
     }
 
     @Test

@@ -148,7 +148,7 @@ final class BadInputTest {
         CommandRun run = CommandRun.in(folder, "validate");
 
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("there is no permission to read").contains("a.yaml");
+        assertThat(run.err()).contains("permission denied reading").contains("a.yaml");
     }
 
     @ParameterizedTest

@@ -130,7 +130,7 @@ final class RolloutCheckServerTest {
                 .contains("exit code 1");
         prometheus.behave(_ -> FakePrometheus.vector());
         assertThat(check("--wave", "all").transcript())
-                .contains("no data, which means wait: the query gives nothing")
+                .contains("no data, which means wait: the query returned no data")
                 .contains("exit code 1");
         prometheus.behave(_ -> new FakePrometheus.Reply(503, "text/plain", ""));
         assertThat(check("--wave", "all").transcript())

@@ -284,7 +284,7 @@ class ServerCommandsScenarioTest {
         refused(2, run("rollout", "approve", FLEET), "can't ask for confirmation");
         assertThat(done("rollout", "approve", FLEET, "--reason=looks good", "--yes").out())
                 .contains(FLEET + ": running");
-        refused(1, run("rollout", "approve", FLEET, "--yes"), "approved already");
+        refused(1, run("rollout", "approve", FLEET, "--yes"), "already approved");
         assertThat(done("rollout", "watch", FLEET, "--timeout=5m").out().lines().toList().getLast())
                 .contains(FLEET + ": completed");
         assertThat(done("wait", "rollout", FLEET, "--for=completed").out()).contains("completed");

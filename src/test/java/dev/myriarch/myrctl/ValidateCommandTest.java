@@ -51,9 +51,8 @@ final class ValidateCommandTest {
         assertThat(run.err()).isEmpty();
         assertThat(run.out().lines())
                 .containsExactly(
-                        "examples/quickstart/samples/agents/hosts.yaml:49:21: info"
-                                + " unchecked_settings: settings are not described for collector"
-                                + " 0.149.0, so they are not checked: receiver windowseventlog"
+                        "examples/quickstart/samples/agents/hosts.yaml:49:21: info unchecked_settings: no settings"
+                                + " schema for collector 0.149.0, so these were not checked: receiver windowseventlog"
                                 + " [SampleAgent/windows-datacenter spec.collectorVersion]",
                         "examples/quickstart is valid: 9 objects, 4 sample agents");
     }

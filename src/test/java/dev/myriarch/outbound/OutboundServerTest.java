@@ -136,7 +136,7 @@ final class OutboundServerTest {
 
         assertFails(
                 Kind.REFUSED,
-                "rebinding.test is not called: its address 127.0.0.2 is not a public one",
+                "rebinding.test is blocked: its address 127.0.0.2 is not public",
                 () -> caller().send(get(uri)));
         assertThat(received).containsExactly("127.0.0.1 GET / secret ");
     }
@@ -150,7 +150,7 @@ final class OutboundServerTest {
 
         assertFails(
                 Kind.REFUSED,
-                "inner.test is not called",
+                "inner.test is blocked",
                 () -> caller().send(get("http://outer.test:" + port + "/to/" + inner)));
         assertThat(received).hasSize(1);
     }
@@ -180,7 +180,7 @@ final class OutboundServerTest {
                 .isEqualTo("127.0.0.1");
         assertFails(
                 Kind.REFUSED,
-                "git.test is not called",
+                "git.test is blocked",
                 () -> outbound.address("git.test", Duration.ofSeconds(20)));
     }
 
@@ -230,11 +230,11 @@ final class OutboundServerTest {
                 .isEqualTo("secure");
         assertFails(
                 Kind.UNTRUSTED,
-                "from an authority that is not known here",
+                "signed by an unknown authority",
                 () -> caller().send(get("https://localhost:" + port + "/")));
         assertFails(
                 Kind.UNTRUSTED,
-                "the certificate is not for other.test",
+                "the certificate is not valid for other.test",
                 () ->
                         caller(known, Optional.empty())
                                 .send(get("https://other.test:" + port + "/")));
@@ -244,7 +244,7 @@ final class OutboundServerTest {
                 () -> caller(known, Optional.empty()).send(get("https://localhost:" + late + "/")));
         assertFails(
                 Kind.REFUSED,
-                "leads from https to http",
+                "redirects from https to http",
                 () ->
                         caller(known, Optional.empty())
                                 .send(get("https://localhost:" + port + "/to/http://a.test/")));
@@ -284,7 +284,7 @@ final class OutboundServerTest {
 
         assertFails(
                 Kind.TOO_LARGE,
-                "the answer of raw.test is too large",
+                "the response from raw.test is too large",
                 () -> caller().send(get(uri)));
     }
 
@@ -304,7 +304,7 @@ final class OutboundServerTest {
 
         assertFails(
                 Kind.TIMEOUT,
-                "raw.test gave no whole answer within 400 ms",
+                "raw.test did not send a complete response within 400 ms",
                 () -> caller().send(HttpCall.get(URI.create(uri), Map.of(), hurried)));
     }
 
@@ -329,11 +329,11 @@ final class OutboundServerTest {
 
         assertFails(
                 Kind.UNREACHABLE,
-                "gone.test does not take connections on port " + free,
+                "gone.test is not accepting connections on port " + free,
                 () -> caller().send(get("http://gone.test:" + free + "/")));
         assertFails(
                 Kind.UNREACHABLE,
-                "the host unknown.test is not known",
+                "unknown host unknown.test",
                 () -> caller().send(get("http://unknown.test/")));
         assertFails(Kind.REFUSED, "http and https", () -> caller().send(get("file:///etc/passwd")));
         assertFails(
@@ -408,7 +408,7 @@ final class OutboundServerTest {
                 .isEqualTo("127.0.0.1");
         assertFails(
                 Kind.REFUSED,
-                "inner.test is not called",
+                "inner.test is blocked",
                 () -> outbound.http().send(get("http://inner.test/")));
         assertThat(asked)
                 .containsExactly(

@@ -68,7 +68,7 @@ class FourEyesPgTest {
     void theAuthorCannotApproveAndAnotherPersonCan() {
         commitBy(Optional.of("Ada@example.com"));
         isRefused(Optional.of("ada@EXAMPLE.com"), "you wrote the commit");
-        isRefused(Optional.empty(), "signed in without a verified e-mail address");
+        isRefused(Optional.empty(), "signed in without a verified email address");
         assertThat(approve(Optional.of("eve@example.com")).state().status())
                 .isEqualTo(RolloutStatus.RUNNING);
     }
@@ -78,8 +78,8 @@ class FourEyesPgTest {
     void theAuthorOfAnOvertakenCommitCannotApproveTheNextOne() {
         commitBy(Optional.of("ada@example.com"));
         commitBy(Optional.of("bob@example.com"), "r3", "zpages");
-        isRefused(Optional.of("ada@example.com"), "you wrote the commit, or one that came with it");
-        isRefused(Optional.of("bob@example.com"), "you wrote the commit, or one that came with it");
+        isRefused(Optional.of("ada@example.com"), "you wrote the commit, or one synced with it");
+        isRefused(Optional.of("bob@example.com"), "you wrote the commit, or one synced with it");
         approve(Optional.of("eve@example.com"));
 
         fleet.run();
@@ -95,7 +95,7 @@ class FourEyesPgTest {
     @Test
     void nobodyCanApproveACommitOfAnUnknownAuthor() {
         commitBy(Optional.empty());
-        isRefused(Optional.of("eve@example.com"), "names no e-mail address");
+        isRefused(Optional.of("eve@example.com"), "has no email address");
     }
 
     /** As that of a folder, which was read between two commits. */
@@ -111,7 +111,7 @@ class FourEyesPgTest {
                                         Jdbc.Binder.NONE))
                 .isOne();
         commitBy(Optional.of("bob@example.com"), "r4", "health_check");
-        isRefused(Optional.of("eve@example.com"), "nobody knows who that is");
+        isRefused(Optional.of("eve@example.com"), "the author is unknown");
     }
 
     @Test

@@ -88,8 +88,7 @@ class RollbackTest {
         assertThat(lab.status()).isEqualTo(RolloutStatus.FAILED);
         assertThat(lab.with(TargetStatus.FAILED).getFirst().state().message())
                 .isEqualTo(
-                        "the agent could not go back: disk full; before that: the agent refused"
-                                + " the configuration: no");
+                        "the agent could not roll back: disk full; before that: the agent rejected the configuration: no");
 
         lab.request(OperatorAction.ROLLBACK);
         assertThat(lab.status()).as("it is tried again").isEqualTo(RolloutStatus.ROLLING_BACK);

@@ -41,7 +41,7 @@ class RolloutPlannerTest {
                         new Effect.Notify(
                                 NEXT,
                                 "rollout.started",
-                                "the fleet %s gets configuration c0ffeec0ffee (agents: 1)"
+                                "fleet %s will get configuration c0ffeec0ffee (agents: 1)"
                                         .formatted(TestAgent.FLEET)));
     }
 

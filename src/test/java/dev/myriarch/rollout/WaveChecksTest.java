@@ -158,7 +158,7 @@ final class WaveChecksTest {
 
         assertThat(lab.status()).isEqualTo(RolloutStatus.PAUSED);
         assertThat(lab.kept().rollout().state().reason())
-                .isEqualTo("the check refused of the wave canary failed: 3.2 is not <= 0.1");
+                .isEqualTo("check refused in wave canary failed: 3.2 is not <= 0.1");
         assertThat(lab.effects)
                 .filteredOn(Effect.Notify.class::isInstance)
                 .extracting(effect -> ((Effect.Notify) effect).type())
@@ -201,7 +201,7 @@ final class WaveChecksTest {
     void thePolicySaysWhatNoDataMeans(NoData noData, Standing standing, int passes) {
         RolloutLab lab = atChecks(policy(refused(noData)));
         for (int time = 0; time < 3; time++) {
-            answer(lab, new CheckReply.Nothing("the query gives nothing"))
+            answer(lab, new CheckReply.Nothing("the query returned no data"))
                     .after(Duration.ofMinutes(8));
         }
 
@@ -272,7 +272,7 @@ final class WaveChecksTest {
         }
         Requested silent = new Requested(OperatorAction.RESUME, ADA, "");
         assertThat(ActionRules.refusal(lab.view(silent), silent).orElseThrow())
-                .isEqualTo("the check refused has not passed; give a reason to go on without it");
+                .isEqualTo("check refused has not passed; give a reason to skip it");
 
         Requested resume = new Requested(OperatorAction.RESUME, ADA, "a known gap");
         assertThat(

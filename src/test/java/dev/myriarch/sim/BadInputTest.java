@@ -23,15 +23,15 @@ class BadInputTest {
             delimiter = '|',
             textBlock =
                     """
-                    run --server localhost:8080        | begins with none of ws, wss, http, https: write ws://HOST:PORT/v1/opamp
+                    run --server localhost:8080        | must start with ws, wss, http or https: write ws://HOST:PORT/v1/opamp
                     run --server ws:///v1/opamp        | --server must have a host
                     run --server ws://a:b@host/        | --server must have a host and no user
                     run --profile mxied                | quickstart
-                    run --duration soon                | --duration soon is no duration: write 30s or 10m
-                    run --output xml                   | --output xml: there are text and json
+                    run --duration soon                | --duration soon is not a valid duration: try 30s or 10m
+                    run --output xml                   | --output xml: must be text or json
                     run --ca-file missing.pem          | --ca-file
-                    torture --server http://localhost/ | torture speaks WebSocket
-                    torture --server ws://127.0.0.1:1/ | nobody answers at ws://127.0.0.1:1/
+                    torture --server http://localhost/ | torture requires WebSocket
+                    torture --server ws://127.0.0.1:1/ | no response from ws://127.0.0.1:1/
                     """)
     void aWrongOptionIsToldInOneLine(String command, String expected) {
         StringWriter errors = new StringWriter();
@@ -81,9 +81,8 @@ class BadInputTest {
                     .isEqualTo(
                             List.of(
                                     "WARNING " + Notices.refusal(401),
-                                    "WARNING the server does not answer, agents go on trying:"
-                                            + " connection refused",
-                                    "INFO the server answers again"));
+                                    "WARNING the server is not responding; agents will keep retrying: connection refused",
+                                    "INFO the server is responding again"));
         }
     }
 }

@@ -96,7 +96,7 @@ class SimulationScenarioTest {
                 Simulation simulation = start(server, server.enrollmentToken())) {
             assertThat(mistakes(file, server, simulation, server.apiToken()))
                     .hasSize(2)
-                    .anyMatch(each -> each.startsWith("1h0m0s: no host of the profile"))
+                    .anyMatch(each -> each.startsWith("1h0m0s: no host in the profile"))
                     .anyMatch(each -> each.contains("statsu=offline: unknown query parameter"));
             assertThat(mistakes(file, server, simulation, "myra_wrong"))
                     .anyMatch(each -> each.contains("MYRIARCH_API_TOKEN"));

@@ -96,7 +96,7 @@ class MyriarchUpdaterTest {
         try (FolderLock _ = FolderLock.tryLock(collectors).orElseThrow()) {
             assertThatThrownBy(() -> RunCommand.run(settings, Runnable::run))
                     .isInstanceOf(ConfigException.class)
-                    .hasMessageContaining("another updater runs with " + collectors);
+                    .hasMessageContaining("another updater is using " + collectors);
         }
         // Ends at once, because it is told to.
         RunCommand.run(settings, Runnable::run);
@@ -110,7 +110,7 @@ class MyriarchUpdaterTest {
                 .isEqualTo(
                         """
                         collector:  none
-                        connection: none: the updater does not run
+                        connection: none: the updater is not running
                         update:     none yet
                         """);
 

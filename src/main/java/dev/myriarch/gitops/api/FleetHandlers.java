@@ -183,7 +183,7 @@ public final class FleetHandlers {
                 "the active revision has no fleet "
                         + name
                         + (known.isEmpty()
-                                ? ", and no other one"
+                                ? ", or any other fleet"
                                 : "; there are " + String.join(", ", known)));
     }
 }

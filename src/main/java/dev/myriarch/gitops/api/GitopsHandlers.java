@@ -192,7 +192,7 @@ public final class GitopsHandlers {
         if (source.longestPause().isEmpty()) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "this server reads no repository: gitops.enabled is false in its settings");
+                    "this server has no repository: gitops.enabled is false in its settings");
         }
     }
 

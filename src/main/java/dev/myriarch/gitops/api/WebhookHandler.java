@@ -71,7 +71,7 @@ public final class WebhookHandler {
         }
         PushNews news = PushNews.read(body);
         if (branch.isPresent() && news.branch().isPresent() && !news.branch().equals(branch)) {
-            return accepted("nothing to do: this server reads the branch " + branch.get());
+            return accepted("nothing to do: this server tracks branch " + branch.get());
         }
         if (!isNew(request)) {
             return accepted("nothing to do: duplicate delivery");

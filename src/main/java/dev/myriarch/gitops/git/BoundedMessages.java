@@ -71,7 +71,8 @@ final class BoundedMessages extends FilterInputStream {
         }
         if (spoken > memory / SHARE) {
             throw new GitFailure(
-                    "the Git server says more about branches and tags than this server has memory for: delete old ones, or give it more heap (-Xmx)");
+                    "the list of branches and tags is too large for this server's memory: delete old ones, or"
+                            + " increase the heap (-Xmx)");
         }
         return read;
     }

@@ -83,7 +83,7 @@ final class GitHttp implements HttpConnectionFactory, GitAccess {
         if (request.length == 0
                 && !answer.header("Content-Type").equals(Optional.of(ADVERTISEMENT))) {
             throw new GitFailure(
-                    "%s does not answer as Git servers do: is gitops.repoUrl the address to clone from?"
+                    "%s does not respond like a Git server: is gitops.repoUrl the clone URL?"
                             .formatted(URI.create(settings.url()).getHost()));
         }
         return BoundedMessages.ofProtocol(answer.body(), settings.limits().memory());
@@ -110,23 +110,22 @@ final class GitHttp implements HttpConnectionFactory, GitAccess {
                 switch (answer.status()) {
                     case 401 ->
                             settings.access().token().isPresent()
-                                    ? host + " refuses the token of gitops.auth.tokenFile"
-                                    : host + " wants a token: set gitops.auth.tokenFile";
-                    case 403 -> "%s lets this token not read the repository (403)".formatted(host);
+                                    ? host + " rejected the token in gitops.auth.tokenFile"
+                                    : host + " requires a token: set gitops.auth.tokenFile";
+                    case 403 ->
+                            "%s denied this token access to the repository (403)".formatted(host);
                     case 404 ->
-                            "%s knows no repository %s, or this server may not see it (404)"
+                            "%s has no repository %s, or this server cannot access it (404)"
                                     .formatted(host, URI.create(settings.url()).getPath());
                     case 429 ->
-                            "%s asks to be called less often (429)%s"
+                            "%s is rate limiting requests (429)%s"
                                     .formatted(
                                             host,
                                             answer.header("Retry-After")
                                                     .filter(text -> text.matches("[0-9]{1,9}"))
                                                     .map(seconds -> ", for " + seconds + " s")
                                                     .orElse(""));
-                    default ->
-                            "%s has trouble of its own: it answered %d"
-                                    .formatted(host, answer.status());
+                    default -> "%s returned server error %d".formatted(host, answer.status());
                 });
     }
 

@@ -49,7 +49,7 @@ final class GitHttpConnection implements HttpConnection {
             answer = sent;
             return sent;
         } catch (URISyntaxException e) {
-            throw new IOException("the Git server leads to an address that is none", e);
+            throw new IOException("the Git server redirects to an invalid URL", e);
         }
     }
 

@@ -46,20 +46,19 @@ final class GitReason {
             case GitFailure own -> Optional.of(own.getMessage());
             case NoRemoteRepositoryException _ ->
                     Optional.of(
-                            "there is no repository at %s, or this server may not see it"
+                            "there is no repository at %s, or this server cannot access it"
                                     .formatted(settings.url()));
             case Throwable _ when message.contains("No space left on device") ->
                     Optional.of(
-                            "no space is left on the disk of the clone; see gitops.cloneDir, and"
-                                    + " what else is there");
+                            "the disk that holds the clone is full; free up space or change gitops.cloneDir");
             case Throwable _ when message.contains("No more authentication methods") ->
-                    Optional.of("the Git server refuses the key of gitops.auth.sshKeyFile");
+                    Optional.of("the Git server rejected the key in gitops.auth.sshKeyFile");
             default -> Optional.empty();
         };
     }
 
     private static String tooLarge(GitSettings settings) {
-        return "the Git server sends more than %d bytes for one commit; see gitops.maxRepoBytes"
+        return "the Git server sent more than %d bytes for one commit; see gitops.maxRepoBytes"
                 .formatted(settings.limits().bytes());
     }
 

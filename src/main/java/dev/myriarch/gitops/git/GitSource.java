@@ -83,7 +83,7 @@ public final class GitSource implements RepositorySource, AutoCloseable {
     @Override
     public Fetch fetchBranch(String branch) {
         if (!Repository.isValidRefName(Constants.R_HEADS + branch)) {
-            return new Fetch.Failed("\"%s\" is no name of a branch".formatted(branch));
+            return new Fetch.Failed("\"%s\" is not a valid branch name".formatted(branch));
         }
         try (GitSource other = new GitSource(settings.ofBranch(branch), outbound)) {
             return other.fetch(Optional.empty());
@@ -165,7 +165,7 @@ public final class GitSource implements RepositorySource, AutoCloseable {
         clone.fetched();
         Ref fetched = repository.exactRef(FETCHED);
         if (fetched == null) {
-            throw new GitFailure("the branch vanished while it was fetched");
+            throw new GitFailure("the branch disappeared during the fetch");
         }
         return fetched.getObjectId();
     }

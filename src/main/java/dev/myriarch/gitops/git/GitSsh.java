@@ -140,7 +140,7 @@ final class GitSsh extends SshSessionFactory implements GitAccess {
     /** Too many bytes came. */
     static final class TooLargeException extends IOException {
         TooLargeException() {
-            super("the Git server sends more than the allowed bytes");
+            super("the Git server sent more data than allowed");
         }
     }
 }

@@ -57,9 +57,10 @@ final class KnownHosts implements ServerKeyDatabase {
             refusal =
                     Optional.of(
                             known.isEmpty()
-                                    ? "%s has no key of %s; the server shows %s. If that is right, add it"
+                                    ? "%s has no key for %s; the server presented %s. If that is correct, add it"
                                             .formatted(file, host, shown)
-                                    : "%s shows another key (%s) than %s has: its key was changed, or somebody stands between"
+                                    : ("%s presented a host key (%s) that does not match %s: the key changed, or the connection is"
+                                                    + " being intercepted")
                                             .formatted(host, shown, file));
         }
         return accepted;
@@ -86,7 +87,7 @@ final class KnownHosts implements ServerKeyDatabase {
                 }
             }
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            refusal = Optional.of("%s cannot be read as a file of known hosts".formatted(file));
+            refusal = Optional.of("%s is not a valid known_hosts file".formatted(file));
             return List.of();
         }
         return keys;

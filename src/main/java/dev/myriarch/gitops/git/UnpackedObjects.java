@@ -56,7 +56,8 @@ final class UnpackedObjects extends ObjectChecker {
 
     static GitFailure tooLarge(long most) {
         return new GitFailure(
-                "unpacking the commit takes more than the %d MiB of memory that this server has for it: keep large files elsewhere, or give it more heap (-Xmx)"
+                ("unpacking the commit needs more than the %d MiB of memory available: keep large files"
+                                + " elsewhere, or increase the heap (-Xmx)")
                         .formatted(most >> 20));
     }
 }

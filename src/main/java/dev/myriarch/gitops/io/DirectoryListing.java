@@ -69,8 +69,7 @@ record DirectoryListing(List<Found> found, List<Issue> issues) {
         return Issue.error(
                 IssueCode.NOT_REGULAR_FILE,
                 path,
-                "symbolic links, submodules and special files are not read; put the file itself"
-                        + " here");
+                "symbolic links, submodules and special files are not supported; put the file itself here");
     }
 
     static Issue tooLarge(String path, long size, RepositoryLimits limits) {
@@ -105,7 +104,7 @@ record DirectoryListing(List<Found> found, List<Issue> issues) {
         return Issue.error(
                 IssueCode.REPOSITORY_TOO_LARGE,
                 "",
-                "the YAML files have %d bytes together; the limit is %d"
+                "the YAML files have %d bytes in total; the limit is %d"
                         .formatted(total, limits.totalBytes()));
     }
 

@@ -55,7 +55,7 @@ public final class DirectorySource implements RepositorySource {
             DirectoryListing listing = DirectoryListing.of(root, limits);
             if (listing.found().isEmpty() && listing.issues().isEmpty()) {
                 return new Fetch.Failed(
-                        "the folder %s holds no YAML file: is it the right one, and is it mounted?"
+                        "the folder %s contains no YAML files: is it the right one, and is it mounted?"
                                 .formatted(root));
             }
             boolean same = last.map(Seen::listing).filter(listing::equals).isPresent();
@@ -72,9 +72,9 @@ public final class DirectorySource implements RepositorySource {
                     : content;
         } catch (NoSuchFileException e) {
             return new Fetch.Failed(
-                    "the folder changed while it was read (%s)".formatted(e.getFile()));
+                    "the folder changed while it was being read (%s)".formatted(e.getFile()));
         } catch (AccessDeniedException e) {
-            return new Fetch.Failed("there is no permission to read %s".formatted(e.getFile()));
+            return new Fetch.Failed("permission denied reading %s".formatted(e.getFile()));
         } catch (IOException e) {
             return new Fetch.Failed(
                     "the folder %s cannot be read: %s"
@@ -98,7 +98,7 @@ public final class DirectorySource implements RepositorySource {
             if (found.size() <= limits.fileBytes() && total <= limits.totalBytes()) {
                 content = content(found.file());
                 if (content.length > limits.fileBytes()) {
-                    throw new IOException("a file grew while it was read");
+                    throw new IOException("a file grew while it was being read");
                 }
                 files.add(new RepositoryFile(found.path(), content));
             } else {

@@ -81,7 +81,7 @@ final class GitProcess {
             return new Result(exitCode, read, error.toString(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new GitException(
-                    "git ended before it had answered, or took longer than %d seconds"
+                    "git exited early, or took longer than %d seconds"
                             .formatted(LIMIT.toSeconds()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -147,7 +147,7 @@ final class GitProcess {
     private static byte[] bounded(InputStream output, int maximum) throws IOException {
         byte[] read = output.readNBytes(maximum + 1);
         if (read.length > maximum) {
-            throw new GitException("git lists more files than a repository may have");
+            throw new GitException("the repository has too many files");
         }
         return read;
     }

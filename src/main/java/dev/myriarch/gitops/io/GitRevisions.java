@@ -50,7 +50,8 @@ public final class GitRevisions {
                         || revision.startsWith("-")
                         || revision.chars().anyMatch(Character::isISOControl);
         if (odd) {
-            throw new GitException("\"%s\" is no name of a revision".formatted(shown(revision)));
+            throw new GitException(
+                    "\"%s\" is not a valid revision name".formatted(shown(revision)));
         }
         prefix();
         GitProcess.Result result =
@@ -79,8 +80,7 @@ public final class GitRevisions {
         GitProcess.Result result = git.run(SHORT_ANSWER, "merge-base", one, other);
         if (result.exitCode() != 0) {
             throw new GitException(
-                    "the two revisions have no common commit in this clone; a shallow clone does"
-                            + " not know it");
+                    "the two revisions have no common commit in this clone; if it is a shallow clone, fetch more history");
         }
         return result.text().lines().findFirst().orElseThrow();
     }
@@ -104,7 +104,7 @@ public final class GitRevisions {
         CommitFiles files = files(listing.output(), prefix);
         List<CommitFiles.Entry> chosen = files.chosen();
         if (chosen.isEmpty() && files.issues().isEmpty()) {
-            throw new GitException("%s held no YAML file at revision %s".formatted(folder, commit));
+            throw new GitException("%s had no YAML files at revision %s".formatted(folder, commit));
         }
         // Callers of this need no author.
         Commit unsigned = new Commit(commit, "", "", Instant.EPOCH);
@@ -116,7 +116,7 @@ public final class GitRevisions {
         GitProcess.Result result = git.run(SHORT_ANSWER, "rev-parse", "--show-prefix");
         if (result.exitCode() != 0) {
             throw new GitException(
-                    "%s is in no Git repository: %s".formatted(folder, said(result)));
+                    "%s is not in a Git repository: %s".formatted(folder, said(result)));
         }
         // Only the line end is git's: a name may end with a blank.
         return new String(result.output(), StandardCharsets.UTF_8).replaceFirst("\r?\n$", "");

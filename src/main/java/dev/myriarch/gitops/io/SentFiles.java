@@ -31,7 +31,9 @@ public final class SentFiles {
             } else {
                 issues.add(
                         Issue.error(
-                                IssueCode.NOT_REGULAR_FILE, file.path(), "the file came twice"));
+                                IssueCode.NOT_REGULAR_FILE,
+                                file.path(),
+                                "the file was sent twice"));
             }
         }
         issues.addAll(files.issues());
@@ -46,7 +48,7 @@ public final class SentFiles {
             }
         }
         return chosen.isEmpty() && issues.isEmpty()
-                ? new Fetch.Failed("there is no YAML file among what was sent")
+                ? new Fetch.Failed("no YAML files were sent")
                 : new Fetch.Content(Commit.ofFolder(hash.hex(), now), chosen, issues);
     }
 }

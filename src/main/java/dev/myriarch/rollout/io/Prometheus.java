@@ -71,14 +71,13 @@ public final class Prometheus {
             HttpAnswer answer = sender.send(call);
             return repeats(answer, secret)
                     ? new CheckReply.Trouble(
-                            "%s answered %d with the secret in it, so the answer is not shown"
+                            "%s returned %d with the secret in the body, so the response is not shown"
                                     .formatted(address.getHost(), answer.status()))
                     : read(address.getHost(), answer);
         } catch (OutboundException e) {
             return new CheckReply.Trouble(
                     e.kind() == OutboundException.Kind.TOO_LARGE
-                            ? "the answer is too large for one number; put sum, max or avg around"
-                                    + " the query"
+                            ? "the response is too large for a single number; wrap the query in sum, max or avg"
                             : e.getMessage());
         }
     }
@@ -121,7 +120,7 @@ public final class Prometheus {
         } catch (JsonException e) {
             if (answer.status() == 200) {
                 return new CheckReply.Trouble(
-                        "%s answered, but not as a Prometheus does".formatted(host));
+                        "%s did not return a Prometheus response".formatted(host));
             }
         }
         if (answer.status() != 200) {
@@ -132,7 +131,7 @@ public final class Prometheus {
         }
         Optional<String> gap = gap(body);
         if (gap.isPresent()) {
-            return new CheckReply.Trouble(host + " knows only a part" + gap.get());
+            return new CheckReply.Trouble(host + " returned partial data" + gap.get());
         }
         Value data = body.at("data");
         List<Value> result = data.at("result").elementsOrEmpty();
@@ -141,11 +140,10 @@ public final class Prometheus {
             case "vector" -> one(result);
             case "matrix", "string" ->
                     new CheckReply.Trouble(
-                            "the query gives no single number; a range such as [5m] needs a function"
-                                    + " around it");
+                            "the query did not return a single number; wrap a range such as [5m] in a function");
             default ->
                     new CheckReply.Trouble(
-                            "%s answered, but not as a Prometheus does".formatted(host));
+                            "%s did not return a Prometheus response".formatted(host));
         };
     }
 
@@ -169,11 +167,11 @@ public final class Prometheus {
 
     private static CheckReply one(List<Value> series) {
         return switch (series.size()) {
-            case 0 -> new CheckReply.Nothing("the query gives nothing");
+            case 0 -> new CheckReply.Nothing("the query returned no data");
             case 1 -> number(series.getFirst().at("value").elementsOrEmpty());
             default ->
                     new CheckReply.Trouble(
-                            "the query gives %d series; put sum, max or avg around it"
+                            "the query returned %d series; wrap it in sum, max or avg"
                                     .formatted(series.size()));
         };
     }
@@ -184,14 +182,14 @@ public final class Prometheus {
     private static CheckReply number(List<Value> sample) {
         String text = sample.size() == 2 ? text(sample.getLast()) : "";
         return switch (text) {
-            case "NaN" -> new CheckReply.Nothing("the query gives no number (NaN)");
+            case "NaN" -> new CheckReply.Nothing("the query returned NaN");
             case "+Inf", "Inf" -> new CheckReply.Measured(Double.POSITIVE_INFINITY, "");
             case "-Inf" -> new CheckReply.Measured(Double.NEGATIVE_INFINITY, "");
             default -> {
                 try {
                     yield new CheckReply.Measured(Double.parseDouble(text), "");
                 } catch (IllegalArgumentException e) {
-                    yield new CheckReply.Trouble("the answer has a value that is no number");
+                    yield new CheckReply.Trouble("the response contains a non-numeric value");
                 }
             }
         };

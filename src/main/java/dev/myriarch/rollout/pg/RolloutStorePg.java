@@ -38,7 +38,7 @@ public final class RolloutStorePg implements RolloutStore {
                 return false;
             }
             if (!writer.addTargets(targets)) {
-                throw new IllegalArgumentException("an agent is twice among the targets");
+                throw new IllegalArgumentException("an agent appears twice among the targets");
             }
             return true;
         });

@@ -33,7 +33,7 @@ public final class Components {
         types.forEach((kind, names) -> {
             Set<String> known = all.get(kind);
             if (known == null) {
-                throw new IllegalArgumentException("no kind of components: " + kind);
+                throw new IllegalArgumentException("unknown component kind: " + kind);
             }
             names.forEach(known::add);
         });

@@ -48,7 +48,7 @@ final class ConfigReading {
                     "retrieved value does not have unmarshalable YAML: yaml: " + e.located());
         }
         if (!(resolved(whole) instanceof Value.Mapping config)) {
-            return refused("the configuration is no map");
+            return refused("the configuration is not a map");
         }
         ConfigReading reading = new ConfigReading(config, components);
         return reading.problem()

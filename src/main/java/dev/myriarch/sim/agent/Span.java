@@ -10,8 +10,7 @@ public record Span(Duration least, Duration most) {
 
     public Span {
         if (least.isNegative() || most.compareTo(least) < 0 || most.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(
-                    "not between 0s and 24h, or the longest comes first");
+            throw new IllegalArgumentException("not between 0s and 24h, or the range is reversed");
         }
     }
 

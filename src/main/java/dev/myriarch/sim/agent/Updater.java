@@ -278,7 +278,7 @@ public final class Updater implements SimulatedAgent {
             case VERIFY -> {
                 running.begin(Step.VERIFYING, now);
                 if (fails() && dice.roll(host.uid(), "early" + running.version()) < 0.3) {
-                    giveUp("the signature does not belong to the archive", now);
+                    giveUp("the signature does not match the archive", now);
                 } else {
                     outgoing.send(AgentToServer.newBuilder().setHealth(health()), now);
                 }

@@ -26,7 +26,7 @@ final class Answers {
                     Finding.of(true, "answered with an error");
             case Heard.Message _ -> Finding.of(false, "took it");
             case Heard.Closed(int code, _) when code == 1006 ->
-                    Finding.of(false, "dropped the connection without a word");
+                    Finding.of(false, "dropped the connection silently");
             case Heard.Closed(int code, _) ->
                     Finding.of(true, "closed the connection with " + code);
             case Heard.Silence _ -> Finding.of(false, "did not answer");

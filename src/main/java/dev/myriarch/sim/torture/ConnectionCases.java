@@ -20,27 +20,27 @@ final class ConnectionCases {
             List.of(
                     new TortureCase(
                             "slow-reader",
-                            "An agent that never reads its answers slows nobody else down",
+                            "An agent that never reads responses does not slow down others",
                             Severity.HIGH,
                             ConnectionCases::slowReader),
                     new TortureCase(
                             "clones",
-                            "Two machines with one instance UID are noticed, and one gets another",
+                            "Two machines sharing an instance UID are detected, and one gets a new UID",
                             Severity.HIGH,
                             ConnectionCases::clones),
                     new TortureCase(
                             "partial-settings",
-                            "Connection settings that it offers name an endpoint and have a hash",
+                            "Offered connection settings include an endpoint and a hash",
                             Severity.MEDIUM,
                             ConnectionCases::partialSettings),
                     new TortureCase(
                             "storm",
-                            "When everybody comes at once, each is let in or told when to come back",
+                            "When all agents connect at once, each is accepted or told when to retry",
                             Severity.HIGH,
                             ConnectionCases::storm),
                     new TortureCase(
                             "impatient-storm",
-                            "While everybody comes back at once and does not wait, those who are in are answered",
+                            "Connected agents still get responses during a reconnect storm",
                             Severity.HIGH,
                             ConnectionCases::impatientStorm));
 
@@ -68,7 +68,7 @@ final class ConnectionCases {
                 answered++;
                 neighbour.send(Victim.heartbeat(other, answered).build());
             }
-            return Finding.of(true, "answered the other agent all the time");
+            return Finding.of(true, "kept answering the other agent");
         }
     }
 
@@ -102,7 +102,7 @@ final class ConnectionCases {
                         }
                         case Heard.Message(ServerToAgent answer)
                                 when answer.hasAgentIdentification() -> {
-                            return Finding.of(true, "gave one another instance UID");
+                            return Finding.of(true, "gave one a new instance UID");
                         }
                         case Heard.Message _ -> {
                             // Not noticed yet.
@@ -110,7 +110,7 @@ final class ConnectionCases {
                     }
                 }
             }
-            return Finding.of(false, "took both for one agent");
+            return Finding.of(false, "treated both as one agent");
         }
     }
 
@@ -135,7 +135,8 @@ final class ConnectionCases {
                 !answer.getConnectionSettings().getHash().isEmpty()
                         && (!answer.getConnectionSettings().hasOpamp()
                                 || !settings.getDestinationEndpoint().isEmpty());
-        return Finding.of(whole, whole ? "offers whole ones" : "leaves out endpoint or hash");
+        return Finding.of(
+                whole, whole ? "offers complete settings" : "leaves out endpoint or hash");
     }
 
     /**
@@ -149,7 +150,7 @@ final class ConnectionCases {
         Crowd crowd = rush(victim, 1);
         return Finding.of(
                 crowd.lost().isEmpty(),
-                "let %d in, sent %d away with a time%s"
+                "accepted %d, told %d when to retry%s"
                         .formatted(
                                 crowd.in(),
                                 crowd.later(),

@@ -22,12 +22,12 @@ final class MessageCases {
             List.of(
                     new TortureCase(
                             "unknown-fields",
-                            "Fields of a later version of the protocol are no obstacle",
+                            "Fields from a later protocol version are tolerated",
                             Severity.MEDIUM,
                             MessageCases::unknownFields),
                     new TortureCase(
                             "unknown-capabilities",
-                            "Capability bits of a later version are no obstacle",
+                            "Capability bits from a later version are tolerated",
                             Severity.MEDIUM,
                             MessageCases::unknownCapabilities),
                     new TortureCase(
@@ -42,17 +42,17 @@ final class MessageCases {
                             MessageCases::wrongHeader),
                     new TortureCase(
                             "largest-message",
-                            "A message of the largest size that is allowed is taken",
+                            "A message of the maximum size is accepted",
                             Severity.MEDIUM,
                             victim -> size(victim, 0)),
                     new TortureCase(
                             "too-large-message",
-                            "A message of one byte more is refused",
+                            "A message one byte over the limit is refused",
                             Severity.HIGH,
                             victim -> size(victim, 1)),
                     new TortureCase(
                             "gzip-bomb",
-                            "A small body that unfolds to 256 MiB is refused, and others are answered meanwhile",
+                            "A small body that decompresses to 256 MiB is refused, and others are answered meanwhile",
                             Severity.HIGH,
                             MessageCases::gzipBomb));
 

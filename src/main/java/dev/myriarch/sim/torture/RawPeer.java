@@ -135,7 +135,7 @@ final class RawPeer implements AutoCloseable {
         while (!head.toString().endsWith("\r\n\r\n")) {
             int next = in.read();
             if (next < 0 || head.length() > MOST_HEAD) {
-                throw new EOFException("the connection ended within an answer");
+                throw new EOFException("the connection closed mid-response");
             }
             head.append((char) next);
         }
@@ -146,7 +146,7 @@ final class RawPeer implements AutoCloseable {
     static int status(String head) throws IOException {
         String[] words = head.split(" ", 3);
         if (words.length < 2 || !words[1].matches("[0-9]{3}")) {
-            throw new IOException("the answer is no HTTP");
+            throw new IOException("the response is not HTTP");
         }
         return Integer.parseInt(words[1]);
     }

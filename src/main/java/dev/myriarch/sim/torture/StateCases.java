@@ -18,7 +18,7 @@ final class StateCases {
             List.of(
                     new TortureCase(
                             "lost-state",
-                            "An agent that it knows nothing of, and that says nothing but a number, is asked for its full state",
+                            "An unknown agent that sends only a sequence number is asked for its full state",
                             Severity.HIGH,
                             StateCases::lostState),
                     new TortureCase(
@@ -28,7 +28,7 @@ final class StateCases {
                             StateCases::sequenceGap),
                     new TortureCase(
                             "two-uids",
-                            "A second instance UID on a connection is answered as an agent of its own, or refused",
+                            "A second instance UID on a connection is treated as a separate agent, or refused",
                             Severity.HIGH,
                             StateCases::twoUids),
                     new TortureCase(
@@ -38,12 +38,12 @@ final class StateCases {
                             StateCases::failedAgain),
                     new TortureCase(
                             "stale-applying",
-                            "An agent that still applies another configuration is offered the one that it should have",
+                            "An agent that is still applying another configuration is offered the one that it should have",
                             Severity.MEDIUM,
                             StateCases::staleApplying),
                     new TortureCase(
                             "empty-map",
-                            "An effective configuration without a single file is taken",
+                            "An effective configuration with no files is accepted",
                             Severity.LOW,
                             StateCases::emptyMap));
 
@@ -100,7 +100,7 @@ final class StateCases {
                 case Heard.Message(ServerToAgent answer) -> {
                     boolean own = answer.getInstanceUid().equals(second);
                     yield Finding.of(
-                            own, own ? "answered both" : "took the second one for the first");
+                            own, own ? "answered both" : "mistook the second one for the first");
                 }
             };
         }

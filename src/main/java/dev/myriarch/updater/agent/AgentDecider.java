@@ -123,7 +123,7 @@ public final class AgentDecider {
 
     /** A server that cannot work now is left alone for as long as it asks. */
     private boolean isToWait(ServerErrorResponse error, double chance) {
-        effects.add(new Effect.Note("the server refused a message: " + error.getErrorMessage()));
+        effects.add(new Effect.Note("the server rejected a message: " + error.getErrorMessage()));
         if (!error.hasRetryInfo()) {
             return false;
         }

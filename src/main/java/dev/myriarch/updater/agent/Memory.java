@@ -63,7 +63,7 @@ public record Memory(UUID uid, Offered offered, ByteString installed) {
      * @throws MyriarchException when the text was not written by this method's counterpart
      */
     public static Memory ofJson(String json) {
-        JsonObject all = JsonObject.readStored(json, "the memory of the updater");
+        JsonObject all = JsonObject.readStored(json, "the updater's saved state");
         long format = all.integer("format", 1, Integer.MAX_VALUE);
         if (format != FORMAT) {
             throw all.invalid("format", "is %d, which a newer updater wrote".formatted(format));

@@ -162,8 +162,7 @@ final class Reports {
                                         .setStatus(
                                                 PackageStatusEnum.PackageStatusEnum_InstallFailed)
                                         .setErrorMessage(
-                                                "unsupported package: an updater takes only the"
-                                                        + " top-level package without a name")
+                                                "unsupported package: an updater only accepts the unnamed top-level package")
                                         .build()));
         return all.build();
     }

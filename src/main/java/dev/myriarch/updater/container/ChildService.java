@@ -37,7 +37,7 @@ final class ChildService implements HostService, ServiceHealth.Running {
     private @Nullable Process child;
 
     private boolean wanted;
-    private String trouble = "the supervisor was not started yet";
+    private String trouble = "the supervisor has not started yet";
 
     /**
      * @param collectors folder of their programs
@@ -115,7 +115,9 @@ final class ChildService implements HostService, ServiceHealth.Running {
                 return;
             }
             if (next.isEmpty()) {
-                LOG.log(Level.ERROR, "the supervisor ended too often, so this container ends");
+                LOG.log(
+                        Level.ERROR,
+                        "the supervisor exited too often, so the container is stopping");
                 gaveUp.run();
                 return;
             }
@@ -141,7 +143,7 @@ final class ChildService implements HostService, ServiceHealth.Running {
             if (!wanted || !ended.equals(child)) {
                 return false;
             }
-            trouble = "the supervisor ended with " + code;
+            trouble = "the supervisor exited with " + code;
             LOG.log(Level.WARNING, trouble);
             return true;
         } finally {
@@ -193,7 +195,7 @@ final class ChildService implements HostService, ServiceHealth.Running {
         NativeProcesses.signal(running.pid(), NativeProcesses.INTERRUPT);
         try {
             if (!running.waitFor(rules.stopTimeout().toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.log(Level.WARNING, "the supervisor did not end in time and is killed");
+                LOG.log(Level.WARNING, "the supervisor did not stop in time; killing it");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -218,7 +220,7 @@ final class ChildService implements HostService, ServiceHealth.Running {
             boolean runs = child != null && child.isAlive();
             return runs
                     ? Optional.empty()
-                    : Optional.of(trouble.isEmpty() ? "the supervisor does not run" : trouble);
+                    : Optional.of(trouble.isEmpty() ? "the supervisor is not running" : trouble);
         } finally {
             lock.unlock();
         }

@@ -72,11 +72,11 @@ public final class ContainerInstaller implements Installer {
             case VOLUME -> {}
             case NOTHING ->
                     throw new IOException(
-                            "%s does not tell its version, and the volume has no collector"
+                            "%s does not report its version, and the volume has no collector"
                                     .formatted(image.program()));
             case IMAGE -> {
                 SemanticVersion version = image.version().orElseThrow();
-                LOG.log(Level.INFO, "the collector of the image, v{0}, is used", version);
+                LOG.log(Level.INFO, "using collector v{0} from the image", version);
                 // A repair may have started the other one.
                 service.stop();
                 versions.storeCopy(

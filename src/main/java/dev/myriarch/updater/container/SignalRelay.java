@@ -46,7 +46,7 @@ final class SignalRelay {
                 | IllegalAccessException
                 | InvocationTargetException e) {
             System.getLogger("dev.myriarch.updater")
-                    .log(System.Logger.Level.WARNING, "signals are not handed on: {0}", e);
+                    .log(System.Logger.Level.WARNING, "signals will not be forwarded: {0}", e);
         }
     }
 }

@@ -56,7 +56,7 @@ public final class ChildPreparation implements Preparation {
                     }
                 }
             }
-            throw new IOException("the preparation ended before it was done, see the log");
+            throw new IOException("package preparation exited early; see the log");
         } finally {
             running = Optional.empty();
             child.descendants().forEach(ProcessHandle::destroyForcibly);

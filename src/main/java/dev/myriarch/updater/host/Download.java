@@ -93,8 +93,7 @@ public final class Download {
             }
             disk.delete(file);
             if (isFresh) {
-                throw new IOException(
-                        "the archive is not the offered one: its SHA-256 is different");
+                throw new IOException("the archive's SHA-256 does not match the offer");
             }
             isFresh = true;
         }
@@ -128,12 +127,12 @@ public final class Download {
                 disk.move(relayed, file);
                 return true;
             }
-            trouble = "what it sent is not the offered archive";
+            trouble = "its archive does not match the offer";
         } catch (IOException e) {
             trouble = Reasons.of(e);
         }
         disk.delete(relayed);
-        LOG.log(Level.WARNING, "{0} is no use, so the server is asked: {1}", relay.get(), trouble);
+        LOG.log(Level.WARNING, "{0} failed, falling back to the server: {1}", relay.get(), trouble);
         return false;
     }
 
@@ -157,7 +156,7 @@ public final class Download {
             pause(end.pause());
         }
         throw new IOException(
-                "the package did not arrive in %d tries: the server is busy, or the line is bad"
+                "the download failed after %d attempts: the server is busy, or the network is unreliable"
                         .formatted(MAXIMUM_TRIES));
     }
 
@@ -169,7 +168,7 @@ public final class Download {
                 case 200 -> receive(answer, file, 0, _ -> idle.touch());
                 case 206 -> {
                     if (!range.startsWith("bytes " + have + "-")) {
-                        throw new IOException("the server sent another part than was asked for");
+                        throw new IOException("the server sent the wrong byte range");
                     }
                     receive(answer, file, have, _ -> idle.touch());
                 }
@@ -184,7 +183,7 @@ public final class Download {
                 }
                 default ->
                         throw new IOException(
-                                "the server answered %d to the request for the package"
+                                "the server returned %d for the package download"
                                         .formatted(answer.status()));
             }
         }
@@ -214,7 +213,7 @@ public final class Download {
             }
             answer.close();
             if (left == 0) {
-                throw new IOException("the server redirects the package too often");
+                throw new IOException("the package download was redirected too many times");
             }
             address = redirected(uri, location.get(), headers).toString();
         }
@@ -227,7 +226,7 @@ public final class Download {
         try {
             to = from.resolve(location);
         } catch (IllegalArgumentException e) {
-            throw new IOException("the server redirects to an address that is none", e);
+            throw new IOException("the server redirects to an invalid URL", e);
         }
         if ("https".equalsIgnoreCase(from.getScheme())
                 && !"https".equalsIgnoreCase(to.getScheme())) {

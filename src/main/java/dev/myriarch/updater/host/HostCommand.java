@@ -64,7 +64,7 @@ record HostCommand(List<String> words, Map<String, String> environment, Duration
         try {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException(
-                        "«%s» did not end within %d s"
+                        "«%s» did not finish within %d s"
                                 .formatted(String.join(" ", words), limit.toSeconds()));
             }
             reader.join(LAST_WORDS);

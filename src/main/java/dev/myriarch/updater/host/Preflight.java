@@ -76,7 +76,7 @@ final class Preflight {
         }
         if (result.exitCode() != 0) {
             throw new IOException(
-                    "the new collector does not run on this host: it ended with %d; is it for another platform?"
+                    "the new collector does not run on this host: it exited with %d; is it for another platform?"
                             .formatted(result.exitCode()));
         }
         List<String> words = List.of(result.output().strip().split("\\s+"));

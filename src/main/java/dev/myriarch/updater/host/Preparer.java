@@ -38,7 +38,7 @@ public final class Preparer implements Preparation {
             throws IOException {
         SemanticVersion version =
                 SemanticVersion.parse(offer.version())
-                        .orElseThrow(() -> new IOException("the offered version is none"));
+                        .orElseThrow(() -> new IOException("the offered version is invalid"));
         Path archive = new Download(http, disk, spool, rules.downloads()).load(offer, downloaded);
         new Signatures(rules.signatures(), http, spool.resolveSibling("tuf"))
                 .require(offer.sha256(), offer.signature(), version);

@@ -97,8 +97,7 @@ final class RelayCall {
             // By that it is known whether the disk has room for it.
             length =
                     Download.lengthOf(answer)
-                            .orElseThrow(
-                                    () -> new IOException("it does not say how much it sends"));
+                            .orElseThrow(() -> new IOException("it sent no Content-Length"));
             since = System.nanoTime();
             idle.run(() -> {
                 receiver.receive(answer, idle);
@@ -121,7 +120,7 @@ final class RelayCall {
         try {
             return new Idle(UNTIL_ANSWER).run(() -> http.open(call));
         } catch (IOException first) {
-            LOG.log(Level.INFO, "{0} is asked once more: {1}", this, Reasons.of(first));
+            LOG.log(Level.INFO, "retrying {0}: {1}", this, Reasons.of(first));
             return new Idle(UNTIL_ANSWER).run(() -> http.open(call));
         }
     }
@@ -137,7 +136,7 @@ final class RelayCall {
         if (nanos >= SILENCE.toNanos()) {
             if (received < leastBytesPerSecond(length) * SILENCE.toSeconds()) {
                 throw new IOException(
-                        "it sends only %d KiB a second"
+                        "it is only sending %d KiB/s"
                                 .formatted((received >> 10) / SILENCE.toSeconds()));
             }
             received = 0;

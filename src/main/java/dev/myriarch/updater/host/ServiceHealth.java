@@ -50,9 +50,9 @@ public final class ServiceHealth implements HostHealth {
             int status = http.send(HttpCall.get(url, Map.of(), LIMITS)).status();
             return status == 200
                     ? Optional.empty()
-                    : Optional.of("the %s answers %d at %s".formatted(who, status, url));
+                    : Optional.of("the %s returned %d at %s".formatted(who, status, url));
         } catch (OutboundException e) {
-            return Optional.of("the %s does not answer at %s".formatted(who, url));
+            return Optional.of("the %s is not responding at %s".formatted(who, url));
         }
     }
 }

@@ -51,7 +51,7 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
             HostCommand.Result result = call("start");
             if (result.exitCode() != 0) {
                 throw new IOException(
-                        "the service %s cannot be started: sc ended with %d"
+                        "the service %s cannot be started: sc exited with %d"
                                 .formatted(name, result.exitCode()));
             }
             await(RUNNING);
@@ -62,7 +62,7 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
         long end = System.nanoTime() + limit.toNanos();
         for (int state = state(); state != wanted; state = state()) {
             if (state == STOPPED) {
-                throw new IOException("the service %s ended right after its start".formatted(name));
+                throw new IOException("the service %s exited right after starting".formatted(name));
             }
             if (state == RUNNING) {
                 // Not before: a service that is still starting refuses it.
@@ -80,7 +80,7 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
                 Thread.sleep(PAUSE);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("interrupted while the service changed", e);
+                throw new IOException("interrupted while waiting for the service", e);
             }
         }
     }
@@ -89,7 +89,7 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
     public Optional<String> problem() throws IOException {
         return state() == RUNNING
                 ? Optional.empty()
-                : Optional.of("the service %s does not run".formatted(name));
+                : Optional.of("the service %s is not running".formatted(name));
     }
 
     private int state() throws IOException {

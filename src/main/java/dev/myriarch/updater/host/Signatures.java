@@ -58,7 +58,7 @@ final class Signatures {
                                 ExpectedSigner.of(rules.identity(), rules.issuer())
                                         .withTag("v" + version));
         if (verdict instanceof Verdict.Refused(String reason)) {
-            throw new IOException("the signature of the package is refused: " + reason);
+            throw new IOException("the package signature was rejected: " + reason);
         }
     }
 }

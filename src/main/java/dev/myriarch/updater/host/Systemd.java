@@ -105,7 +105,7 @@ public final class Systemd implements HostService {
                             .formatted(
                                     arguments[0],
                                     unit,
-                                    result.output().lines().findFirst().orElse("it said nothing")));
+                                    result.output().lines().findFirst().orElse("no output")));
         }
         return result.output();
     }

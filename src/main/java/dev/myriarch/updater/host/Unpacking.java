@@ -43,7 +43,7 @@ final class Unpacking {
             }
         }
         throw new IOException(
-                "the package has no program %s; is it another distribution, see update.binary?"
+                "the package does not contain %s; if it is a different distribution, check update.binary"
                         .formatted(name));
     }
 

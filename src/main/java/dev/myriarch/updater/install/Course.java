@@ -117,13 +117,15 @@ record Course(Task task, boolean isRunning, boolean canGoBack, Way way) {
                             false,
                             new Way.Back(
                                     failure.isEmpty() ? INTERRUPTED : failure,
-                                    "no whole version is left on the disk"));
+                                    "no intact version is left on disk"));
         }
         if (failure.isEmpty() && remains.targetIsWhole() && remains.targetIsActive()) {
             return new Course(Task.START, false, true, new Way.Forward());
         }
         String reason =
-                remains.targetIsWhole() ? INTERRUPTED : INTERRUPTED + ", which damaged its program";
+                remains.targetIsWhole()
+                        ? INTERRUPTED
+                        : INTERRUPTED + ", which corrupted its binary";
         return new Course(
                 Task.STOP_AGAIN,
                 false,
@@ -164,7 +166,7 @@ record Course(Task task, boolean isRunning, boolean canGoBack, Way way) {
             case STOP, ACTIVATE, START, WATCH ->
                     canGoBack
                             ? on(new Way.Back(reason, "")).to(Task.GIVE_UP)
-                            : on(new Way.Back(reason, "there is no version before it"))
+                            : on(new Way.Back(reason, "there is no previous version"))
                                     .to(withoutWayBack());
             // The next task may succeed all the same, and has to be tried.
             case GIVE_UP, STOP_AGAIN -> to(next());

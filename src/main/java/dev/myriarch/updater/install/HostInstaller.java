@@ -32,7 +32,7 @@ public final class HostInstaller implements Installer {
         HostInstaller installer = new HostInstaller(host, Report.open(host));
         if (installer.report.isRunning() && !Files.exists(host.journal())) {
             installer.report.end(
-                    new Outcome.Failed("interrupted: the updater ended meanwhile", true));
+                    new Outcome.Failed("interrupted: the updater stopped during the update", true));
         }
         return installer;
     }
@@ -191,7 +191,7 @@ public final class HostInstaller implements Installer {
                             ? new Outcome.RolledBack(
                                     what + failure + "; rolled back to " + text(journal.previous()))
                             : new Outcome.Failed(
-                                    what + failure + "; the way back failed too: " + backFailure,
+                                    what + failure + "; the rollback failed too: " + backFailure,
                                     false);
         };
     }
@@ -209,7 +209,7 @@ public final class HostInstaller implements Installer {
         try {
             active = host.versions().active();
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the installed version cannot be told: {0}", Reasons.of(e));
+            LOG.log(Level.WARNING, "cannot determine the installed version: {0}", Reasons.of(e));
             active = Optional.empty();
         }
         return new InstalledState(

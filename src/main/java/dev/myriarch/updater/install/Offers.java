@@ -28,15 +28,13 @@ final class Offers {
             UpdateRules rules) {
         Optional<SemanticVersion> version = version(offer);
         if (version.isEmpty()) {
-            return Optional.of(
-                    "the server offers a version that is none; it has the form v0.162.0");
+            return Optional.of("the server offered an invalid version; expected the form v0.162.0");
         }
         if (!offer.sha256().matches("[0-9a-f]{64}")) {
             return Optional.of("the offer has no SHA-256 of the archive");
         }
         if (rules.signatures().required() && offer.signature().isEmpty()) {
-            return Optional.of(
-                    "the offer has no signature, which update.requireSignature asks for");
+            return Optional.of("the offer has no signature, but update.requireSignature is set");
         }
         if (!offer.signature().isEmpty() && !offer.signature().startsWith("{")) {
             return Optional.of("legacy signature format not supported (needs online Rekor)");
@@ -51,7 +49,7 @@ final class Offers {
             UpdateRules.Versions rules) {
         if (rules.minimum().filter(minimum -> version.compareTo(minimum) < 0).isPresent()) {
             return Optional.of(
-                    "v%s is older than v%s, which update.minimumVersion of this host asks for"
+                    "v%s is older than v%s, this host's update.minimumVersion"
                             .formatted(version, rules.minimum().get()));
         }
         boolean isOlder = active.filter(now -> version.compareTo(now) < 0).isPresent();

@@ -35,7 +35,7 @@ final class Report {
         try {
             return new Report(host, file, Stored.read(file, Memory::of).orElse(Memory.EMPTY));
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "what happened before is forgotten: {0}", Reasons.of(e));
+            LOG.log(Level.WARNING, "discarding the previous update state: {0}", Reasons.of(e));
             return new Report(host, file, Memory.EMPTY);
         }
     }
@@ -101,12 +101,12 @@ final class Report {
         try {
             Stored.write(disk, file, memory.toValue());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the state of the update is not kept: {0}", Reasons.of(e));
+            LOG.log(Level.WARNING, "could not save the update state: {0}", Reasons.of(e));
         }
         try {
             listener.accept(progress);
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "the state of the update was not taken", e);
+            LOG.log(Level.ERROR, "could not report the update state", e);
         }
     }
 }

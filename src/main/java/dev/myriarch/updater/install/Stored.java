@@ -49,7 +49,7 @@ final class Stored {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (MyriarchException | dev.myriarch.json.JsonException e) {
-            throw new IOException(file + " cannot be understood: " + e.getMessage(), e);
+            throw new IOException(file + " cannot be parsed: " + e.getMessage(), e);
         }
     }
 
@@ -68,7 +68,7 @@ final class Stored {
         }
         return Optional.of(
                 SemanticVersion.parseStrict(text)
-                        .orElseThrow(() -> stored.invalid(key, "is no version")));
+                        .orElseThrow(() -> stored.invalid(key, "is not a valid version")));
     }
 
     static SemanticVersion requiredVersion(JsonObject stored, String key) {
@@ -79,7 +79,7 @@ final class Stored {
         try {
             return Instant.parse(stored.text(key));
         } catch (DateTimeException e) {
-            throw stored.invalid(key, "is no time");
+            throw stored.invalid(key, "is not a valid time");
         }
     }
 }

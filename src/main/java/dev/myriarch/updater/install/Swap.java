@@ -87,7 +87,7 @@ final class Swap {
         } catch (RuntimeException e) {
             // A mistake of ours must not keep the host from going back.
             LOG.log(Level.ERROR, task + " failed", e);
-            return new Result.Failed("an unexpected failure, see the log of the updater");
+            return new Result.Failed("unexpected failure; see the updater's log");
         }
     }
 
@@ -137,7 +137,7 @@ final class Swap {
     private void compare(PackageOffer offer) throws IOException {
         if (!host.versions().runs(journal.binarySha256())) {
             throw new IOException(
-                    "v%s is active already, but its program on this host is not that of the package"
+                    "v%s is already active, but the binary on this host differs from the one in the package"
                             .formatted(journal.target()));
         }
         Optional<SemanticVersion> previous =

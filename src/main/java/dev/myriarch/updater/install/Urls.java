@@ -19,7 +19,7 @@ public final class Urls {
     public static Optional<String> refusal(String url, List<String> prefixes) {
         Optional<URI> address = parse(url);
         if (address.isEmpty()) {
-            return Optional.of("the address of the package is no plain http or https address");
+            return Optional.of("the package URL is not a plain http or https URL");
         }
         return prefixes.stream()
                         .flatMap(prefix -> parse(prefix).stream())

@@ -47,7 +47,7 @@ record RelayCertificate(Path certificateFile, Path keyFile, String sha256) {
         try {
             return Sha256.hex(PemFile.read(certificate).certificates().getFirst().getEncoded());
         } catch (GeneralSecurityException e) {
-            throw new IOException(certificate + " holds no certificate; delete it", e);
+            throw new IOException(certificate + " contains no certificate; delete it", e);
         }
     }
 

@@ -67,7 +67,7 @@ final class RelayInstaller implements Installer {
     private void load(PackageOffer offer) throws IOException {
         Secret told = offer.headers().get(Brand.RELAY_KEY_HEADER);
         if (told == null) {
-            throw new IOException("the server knows no relays; update it first");
+            throw new IOException("the server does not support relays; update it first");
         }
         if (!offer.sha256().matches("[0-9a-f]{64}")) {
             throw new IOException("the offer has no SHA-256 of the archive");

@@ -95,8 +95,7 @@ final class RelayListener implements AutoCloseable {
     private ApiResponse archive(ApiRequest request) throws IOException {
         if (request.header("Authorization").filter(key::opens).isEmpty()) {
             throw new MyriarchException(
-                    ErrorCode.UNAUTHORIZED,
-                    "this needs the key that the server gives with an offer");
+                    ErrorCode.UNAUTHORIZED, "the key from the server's offer is required");
         }
         request.provenAgent();
         String sha256 = request.path("sha256");

@@ -34,7 +34,7 @@ final class Addresses {
                         key,
                         "",
                         text -> parse(text, schemes),
-                        "must be an address that begins with %s://, without user, query and fragment"
+                        "must be a URL starting with %s://, without credentials, query or fragment"
                                 .formatted(String.join(":// or ", schemes)));
         return Optional.of(uri).filter(each -> each.getHost() != null);
     }

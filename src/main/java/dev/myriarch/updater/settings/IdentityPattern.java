@@ -21,7 +21,7 @@ public final class IdentityPattern {
         try {
             Pattern.compile(pattern);
         } catch (PatternSyntaxException e) {
-            return Optional.of("is no regular expression: " + e.getDescription());
+            return Optional.of("is not a valid regular expression: " + e.getDescription());
         }
         if (!pattern.startsWith("^") || !pattern.endsWith("$")) {
             return Optional.of("must begin with ^ and end with $");
@@ -33,8 +33,7 @@ public final class IdentityPattern {
         return isWhole(pattern)
                 ? Optional.empty()
                 : Optional.of(
-                        "must hold for the whole identity: put what stands around a | in brackets,"
-                                + " as in ^(one|two)$");
+                        "must match the whole identity: put alternatives in parentheses, as in ^(one|two)$");
     }
 
     /** Whether the last sign is no escaped one and no choice stands outside of groups. */

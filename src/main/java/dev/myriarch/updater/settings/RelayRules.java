@@ -61,7 +61,8 @@ public record RelayRules(
                         && relay.maxBytesPerSecond() / relay.maxConnections()
                                 < LEAST_BYTES_PER_SECOND,
                 "relay.maxBytesPerSecond",
-                "is too little for %d hosts (relay.maxConnections): each leaves for the server when it gets less than %d bytes a second"
+                ("is too low for %d hosts (relay.maxConnections): each falls back to the server when it gets"
+                                + " less than %d bytes a second")
                         .formatted(relay.maxConnections(), LEAST_BYTES_PER_SECOND));
     }
 

@@ -30,8 +30,7 @@ public record ServerAccess(
                         "endpoint",
                         "",
                         text -> Addresses.parse(text, "ws", "wss"),
-                        "must be an address such as wss://fleet.example.com/v1/opamp, without user,"
-                                + " query and fragment"),
+                        "must be a URL such as wss://fleet.example.com/v1/opamp, without credentials, query or fragment"),
                 section.secret("token"),
                 section.secretFile("tokenFile"),
                 section.path("caFile"),

@@ -33,12 +33,11 @@ final class SettingRules {
                 server.endpoint().equals(ServerAccess.NOWHERE)
                         && !problems.isNamed("server.endpoint"),
                 "server.endpoint",
-                "is missing: name the OpAMP endpoint of the server, such as"
-                        + " wss://fleet.example.com/v1/opamp");
+                "is missing: set it to the server's OpAMP endpoint, such as wss://fleet.example.com/v1/opamp");
         problems.addIf(
                 server.tokenFile().isPresent() && !server.token().reveal().isEmpty(),
                 "server.token",
-                "is there beside server.tokenFile; set one of them");
+                "conflicts with server.tokenFile; set only one");
         problems.addIf(
                 server.clientCertificateFile().isPresent() != server.clientKeyFile().isPresent(),
                 server.clientKeyFile().isEmpty() ? "server.clientKeyFile" : "server.clientCertFile",
@@ -51,11 +50,11 @@ final class SettingRules {
         problems.addIf(
                 !FILE_NAME.matcher(update.place().binary()).matches(),
                 "update.binary",
-                "must be the name of a file without a folder");
+                "must be a file name, not a path");
         problems.addIf(
                 !SERVICE_NAME.matcher(update.service().name()).matches(),
                 "update.supervisorService",
-                "must be the name of a service, of letters, digits and . _ @ : -");
+                "must be a service name made of letters, digits and . _ @ : -");
         IdentityPattern.problem(update.signatures().identity())
                 .ifPresent(problem -> problems.add("update.certificateIdentityRegexp", problem));
         for (String prefix : update.downloads().allowedUrlPrefixes()) {
@@ -63,14 +62,15 @@ final class SettingRules {
             problems.addIf(
                     uri.filter(each -> each.getHost() != null).isEmpty(),
                     "update.allowedUrlPrefixes",
-                    prefix + " must be an http or https address without user, query and fragment");
+                    prefix
+                            + " must be an http or https URL without credentials, query or fragment");
         }
         UpdateRules.Health health = update.health();
         problems.addIf(
                 health.interval().multipliedBy(health.successes() - 1L).compareTo(health.timeout())
                         >= 0,
                 "update.healthTimeout",
-                "is too short for %d looks, one every %s"
+                "is too short for %d checks, one every %s"
                         .formatted(health.successes(), words(health.interval())));
     }
 

@@ -29,15 +29,14 @@ public final class Weaknesses {
         weaknesses.addIf(
                 !settings.server().isSecure() && !isLocal(endpoint.getHost()),
                 "server.endpoint",
-                "has no TLS, so everybody on the way can read the enrollment token");
+                "does not use TLS, so anyone on the network path can read the enrollment token");
         weaknesses.addIf(
                 !settings.update().signatures().required(),
                 "update.requireSignature",
                 "is false, so the server alone decides what runs on this host");
         ConfigLoader.Secrets secrets = loaded.secrets();
         for (String setting : secrets.written()) {
-            weaknesses.add(
-                    setting, "the secret stands in the file: name a file that holds it instead");
+            weaknesses.add(setting, "the secret is set inline: put it in a separate file instead");
         }
         secrets.files().forEach(weaknesses::checkFile);
         return List.copyOf(weaknesses.found);
@@ -56,7 +55,7 @@ public final class Weaknesses {
                     allowed.contains(PosixFilePermission.GROUP_WRITE)
                             || allowed.contains(PosixFilePermission.OTHERS_WRITE),
                     secret.setting(),
-                    "others than its owner can change %s: chmod go-w".formatted(file));
+                    "users other than its owner can change %s: chmod go-w".formatted(file));
             addIf(
                     allowed.contains(PosixFilePermission.OTHERS_READ),
                     secret.setting(),

@@ -205,7 +205,7 @@ final class ArtifactCachePgTest {
                         "refs/tags/v0.161.0, which is not the expected signer",
                         good -> mirror.put(ASSET, good, "0.161.0")),
                 Map.entry(
-                        "sigstore.json: the answer of localhost is too large",
+                        "sigstore.json: the response from localhost is too large",
                         _ ->
                                 mirror.replace(
                                         ASSET + ".sigstore.json", Optional.of(new byte[5 << 20]))),
@@ -213,7 +213,7 @@ final class ArtifactCachePgTest {
                         "has no file otelcol-contrib_0.162.0_linux_amd64.tar.gz.sigstore.json",
                         _ -> mirror.replace(ASSET + ".sigstore.json", Optional.empty())),
                 Map.entry(
-                        "its address 10.1.2.3 is not a public one",
+                        "its address 10.1.2.3 is not public",
                         _ ->
                                 mirror.answerOnce(
                                         ASSET,

@@ -223,7 +223,7 @@ final class FleetServerTest {
         assertThat(server.get("/fleets").body()).isEqualTo("{\"items\":[]}");
         assertThat(server.get("/fleets/edge").statusCode()).isEqualTo(404);
         assertThat(server.get("/fleets/edge").body())
-                .contains("has no fleet edge, and no other one");
+                .contains("has no fleet edge, or any other fleet");
     }
 
     @Test

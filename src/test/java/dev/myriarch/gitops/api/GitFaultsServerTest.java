@@ -105,18 +105,18 @@ final class GitFaultsServerTest {
 
     static Stream<Fault> faults() {
         return Stream.of(
-                refusal(401, "localhost refuses the token of gitops.auth.tokenFile"),
-                refusal(403, "localhost lets this token not read the repository (403)"),
-                refusal(404, "localhost knows no repository /fleet/.git, or this server may not"),
-                refusal(429, "localhost asks to be called less often (429)"),
-                refusal(500, "localhost has trouble of its own: it answered 500"),
+                refusal(401, "localhost rejected the token in gitops.auth.tokenFile"),
+                refusal(403, "localhost denied this token access to the repository (403)"),
+                refusal(404, "localhost has no repository /fleet/.git, or this server cannot"),
+                refusal(429, "localhost is rate limiting requests (429)"),
+                refusal(500, "localhost returned server error 500"),
                 new Fault(
                         "a server that hangs",
-                        "localhost gave no whole answer within",
+                        "localhost did not send a complete response within",
                         GitFaultsServerTest::hang),
                 new Fault(
                         "a reset in the middle",
-                        "the connection to localhost ended before the answer did",
+                        "the connection to localhost closed mid-response",
                         test -> test.git.setFault(GitFaultsServerTest::endWithinThePack)),
                 new Fault(
                         "an expired certificate",
@@ -124,15 +124,15 @@ final class GitFaultsServerTest {
                         GitFaultsServerTest::expire),
                 new Fault(
                         "a changed host key",
-                        "localhost shows another key (SHA256:",
+                        "localhost presented a host key (SHA256:",
                         GitFaultsServerTest::changeHostKey),
                 new Fault(
                         "a full disk",
-                        "no space is left on the disk of the clone; see gitops.cloneDir",
+                        "the disk that holds the clone is full; free up space or change gitops.cloneDir",
                         GitFaultsServerTest::fillDisk),
                 new Fault(
                         "a pack of 70 MiB",
-                        "sends more than 67108864 bytes for one commit; see gitops.maxRepoBytes",
+                        "sent more than 67108864 bytes for one commit; see gitops.maxRepoBytes",
                         test -> test.addNoise(70)),
                 new Fault(
                         "200,000 objects",
@@ -144,11 +144,11 @@ final class GitFaultsServerTest {
                         test -> test.repository.commit("odd\nname.yaml", "kind: [")),
                 new Fault(
                         "a submodule",
-                        "module: symbolic links, submodules and special files are not read",
+                        "module: symbolic links, submodules and special files are not supported",
                         GitFaultsServerTest::addSubmodule),
                 new Fault(
                         "a pointer of Git LFS",
-                        "the file is kept in Git LFS, which is not read",
+                        "the file is stored in Git LFS, which is not supported",
                         test ->
                                 test.repository.commit(
                                         "large.yaml",

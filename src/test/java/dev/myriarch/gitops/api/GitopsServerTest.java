@@ -291,7 +291,7 @@ final class GitopsServerTest {
                 NOW.minus(Duration.ofMinutes(11)));
 
         assertThat(server.get("/gitops/status").body())
-                .contains("\"state\":\"error\"", "no sync has ended for 11 minutes");
+                .contains("\"state\":\"error\"", "no sync has finished in 11 minutes");
     }
 
     @Test

@@ -161,7 +161,7 @@ final class WebhookServerTest {
         for (String ref : List.of("refs/heads/feature", "refs/tags/main")) {
             String body = PUSH.replace("refs/heads/main", ref);
             assertThat(post(body, "X-Gitlab-Token", "secret").body())
-                    .contains("nothing to do: this server reads the branch main");
+                    .contains("nothing to do: this server tracks branch main");
         }
         assertThat(bus.published()).isEmpty();
     }

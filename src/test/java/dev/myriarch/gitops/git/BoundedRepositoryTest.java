@@ -83,7 +83,7 @@ final class BoundedRepositoryTest {
             base = next;
         }
         assertThatThrownBy(() -> receive(pack))
-                .hasMessageContaining("takes more than the 16 MiB of memory");
+                .hasMessageContaining("needs more than the 16 MiB of memory");
     }
 
     @Test

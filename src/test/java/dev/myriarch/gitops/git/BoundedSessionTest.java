@@ -49,11 +49,11 @@ final class BoundedSessionTest {
         String much = "head -c 2000000 /dev/zero";
         Process errors = run(much + " >&2", Long.MAX_VALUE, minute);
         try (InputStream text = errors.getErrorStream()) {
-            assertThatThrownBy(text::readAllBytes).hasMessageContaining("says more");
+            assertThatThrownBy(text::readAllBytes).hasMessageContaining("is too large");
         }
         Process listing = run("while :; do printf 0006aa; done", Long.MAX_VALUE, minute);
         try (InputStream output = listing.getInputStream()) {
-            assertThatThrownBy(output::readAllBytes).hasMessageContaining("says more");
+            assertThatThrownBy(output::readAllBytes).hasMessageContaining("is too large");
         } finally {
             listing.destroy();
         }

@@ -224,7 +224,7 @@ final class GitSourceServerTest {
         Files.write(folder.resolve("served/fleet/noise.bin"), noise);
         repository.commit("Add noise");
 
-        assertFails("sends more than 1048576 bytes for one commit; see gitops.maxRepoBytes");
+        assertFails("sent more than 1048576 bytes for one commit; see gitops.maxRepoBytes");
         assertThat(left()).isEmpty();
 
         repository.git("reset", "--quiet", "--hard", "HEAD~1");
@@ -238,7 +238,7 @@ final class GitSourceServerTest {
         Files.write(folder.resolve("served/fleet/zeros.bin"), new byte[9 << 20]);
         repository.commit("Add zeros");
 
-        assertFails("unpacking the commit takes more than the 16 MiB of memory");
+        assertFails("unpacking the commit needs more than the 16 MiB of memory");
         assertThat(left()).isEmpty();
 
         repository.git("reset", "--quiet", "--hard", good);

@@ -126,18 +126,18 @@ final class GitSshServerTest {
     @Test
     void onlyTheKnownServerIsTalkedTo() throws Exception {
         try (SshServer server = start("ed25519")) {
-            assertFailed(fetch(server), "has no key of localhost; the server shows SHA256:");
+            assertFailed(fetch(server), "has no key for localhost; the server presented SHA256:");
 
             Files.writeString(knownHosts, server.knownHost("localhost"));
             SshServer.makeKey(folder, "other", "ed25519");
             String other = Files.readString(folder.resolve("other.pub"));
             Files.writeString(knownHosts, "[localhost]:%d %s".formatted(server.port(), other));
-            assertFailed(fetch(server), "localhost shows another key (SHA256:");
+            assertFailed(fetch(server), "localhost presented a host key (SHA256:");
 
             Files.writeString(
                     knownHosts,
                     server.knownHost("localhost") + "@revoked " + server.knownHost("localhost"));
-            assertFailed(fetch(server), "localhost shows another key (SHA256:");
+            assertFailed(fetch(server), "localhost presented a host key (SHA256:");
         }
     }
 
@@ -149,7 +149,7 @@ final class GitSshServerTest {
 
             assertFailed(
                     fetch(url(server), folder.resolve("stranger"), "127.0.0.0/8", "::1/128"),
-                    "the Git server refuses the key of gitops.auth.sshKeyFile");
+                    "the Git server rejected the key in gitops.auth.sshKeyFile");
         }
     }
 
@@ -158,7 +158,7 @@ final class GitSshServerTest {
     void theOutboundPolicyHoldsForSshToo() {
         try (SshServer server = start("ed25519")) {
             assertFailed(
-                    fetch(url(server), server.clientKey()), "localhost is not called: its address");
+                    fetch(url(server), server.clientKey()), "localhost is blocked: its address");
         }
     }
 

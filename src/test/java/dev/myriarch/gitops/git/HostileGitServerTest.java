@@ -101,7 +101,7 @@ final class HostileGitServerTest {
     void branchesWithoutEndAreNotKept() {
         server.createContext("/", exchange -> send(exchange, ADVERTISEMENT, REFS, LINE));
 
-        assertRefused("says more about branches and tags");
+        assertRefused("branches and tags is too large");
     }
 
     @Test
@@ -109,7 +109,7 @@ final class HostileGitServerTest {
         server.createContext(
                 "/", exchange -> send(exchange, "text/plain", "", HASH + "\trefs/heads/%08d\n"));
 
-        assertRefused("localhost does not answer as Git servers do");
+        assertRefused("localhost does not respond like a Git server");
     }
 
     @Test
@@ -132,7 +132,7 @@ final class HostileGitServerTest {
                     }
                 });
 
-        assertRefused("says more about branches and tags");
+        assertRefused("branches and tags is too large");
     }
 
     private void assertRefused(String reason) {

@@ -68,7 +68,7 @@ final class DirectorySourceTest {
         assertThat(source().fetch(Optional.empty()))
                 .isInstanceOfSatisfying(
                         Fetch.Failed.class,
-                        failed -> assertThat(failed.message()).contains("holds no YAML file"));
+                        failed -> assertThat(failed.message()).contains("contains no YAML files"));
     }
 
     @Test

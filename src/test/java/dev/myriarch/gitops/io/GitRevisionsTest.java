@@ -124,7 +124,7 @@ final class GitRevisionsTest {
     void whatCannotBeARevisionNeverReachesGit(String revision) {
         assertThatThrownBy(() -> revisions("").commit(revision))
                 .isInstanceOf(GitException.class)
-                .hasMessageContaining("is no name of a revision");
+                .hasMessageContaining("is not a valid revision name");
     }
 
     @Test
@@ -169,7 +169,7 @@ final class GitRevisionsTest {
 
         assertThatThrownBy(() -> revisions("gitops").read(first))
                 .isInstanceOf(GitException.class)
-                .hasMessageContaining("held no YAML file at revision " + first);
+                .hasMessageContaining("had no YAML files at revision " + first);
     }
 
     private GitRevisions revisions(String folder) {

@@ -166,7 +166,7 @@ final class RolloutActionServerTest {
         List<HttpResponse<String>> answers = race("approve", "{\"wave\":1}");
 
         assertThat(answers).extracting(HttpResponse::statusCode).containsExactly(200, 409);
-        assertThat(answers.getLast().body()).contains("approved already, by token:");
+        assertThat(answers.getLast().body()).contains("already approved by token:");
         assertThat(text(Json.read(answers.getFirst().body()), "waves.1.approvedByName"))
                 .isEqualTo(Samples.apiToken(Role.OPERATOR).name());
         assertThat(audit())
@@ -229,14 +229,14 @@ final class RolloutActionServerTest {
                 Map.of(
                         "resume", "only a paused rollout can be resumed",
                         "retry-failed", "no agent failed or was skipped",
-                        "override-freeze", "a freeze is overridden only with a reason");
+                        "override-freeze", "overriding a freeze requires a reason");
         for (Map.Entry<String, String> refusal : refusals.entrySet()) {
             HttpResponse<String> answer = act(one, id, refusal.getKey(), "{}");
             assertThat(answer.statusCode()).as(refusal.getKey()).isEqualTo(412);
             assertThat(answer.body()).contains(refusal.getValue());
         }
         assertThat(act(one, id, "approve", "{\"wave\":1}").body())
-                .contains("the wave all does not wait for approval; it is pending");
+                .contains("wave all is not waiting for approval; it is pending");
         assertThat(act(one, id, "approve", "{\"wave\":7}").body()).contains("has no wave 7");
         assertThat(act(one, id, "approve", "{}").statusCode()).isEqualTo(422);
         assertThat(audit()).hasSize(5).allMatch(entry -> entry.endsWith(" failure"));

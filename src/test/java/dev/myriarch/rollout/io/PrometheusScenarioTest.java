@@ -75,7 +75,7 @@ final class PrometheusScenarioTest {
             assertThat(asker.ask("sum(up)", Instant.now().minus(Duration.ofHours(1))))
                     .isInstanceOf(CheckReply.Nothing.class);
             assertThat(((CheckReply.Trouble) asker.ask("up")).text())
-                    .isEqualTo("the query gives 3 series; put sum, max or avg around it");
+                    .isEqualTo("the query returned 3 series; wrap it in sum, max or avg");
             assertThat(((CheckReply.Trouble) asker.ask("sum(up")).text())
                     .startsWith("127.0.0.1 answered 400: ")
                     .contains("parse error");

@@ -95,24 +95,24 @@ final class PrometheusServerTest {
     @Test
     void nothingIsNoNumber() {
         assertThat(ask(FakePrometheus.vector()))
-                .isEqualTo(new CheckReply.Nothing("the query gives nothing"));
+                .isEqualTo(new CheckReply.Nothing("the query returned no data"));
         assertThat(ask(FakePrometheus.vector("NaN")))
-                .isEqualTo(new CheckReply.Nothing("the query gives no number (NaN)"));
+                .isEqualTo(new CheckReply.Nothing("the query returned NaN"));
     }
 
     @Test
     void whatCannotBeUsedSaysWhatToDo() {
         assertThat(trouble(FakePrometheus.vector("1", "2", "3")))
-                .isEqualTo("the query gives 3 series; put sum, max or avg around it");
+                .isEqualTo("the query returned 3 series; wrap it in sum, max or avg");
         assertThat(trouble(FakePrometheus.result("matrix", "[]")))
-                .startsWith("the query gives no single number");
+                .startsWith("the query did not return a single number");
         assertThat(trouble(FakePrometheus.vector("many")))
-                .isEqualTo("the answer has a value that is no number");
-        assertThat(trouble(FakePrometheus.huge())).startsWith("the answer is too large");
+                .isEqualTo("the response contains a non-numeric value");
+        assertThat(trouble(FakePrometheus.huge())).startsWith("the response is too large");
         assertThat(trouble(new Reply(200, "text/html", "<html>Log in</html>")))
-                .isEqualTo("127.0.0.1 answered, but not as a Prometheus does");
+                .isEqualTo("127.0.0.1 did not return a Prometheus response");
         assertThat(trouble(new Reply(200, "application/json", "{}")))
-                .isEqualTo("127.0.0.1 answered, but not as a Prometheus does");
+                .isEqualTo("127.0.0.1 did not return a Prometheus response");
         assertThat(trouble(new Reply(503, "text/html", "<html>Later</html>")))
                 .isEqualTo("127.0.0.1 answered 503");
         assertThat(
@@ -128,8 +128,9 @@ final class PrometheusServerTest {
     @Test
     void partOfAnAnswerIsNone() {
         assertThat(trouble(with("\"warnings\":[\"store b is gone\"]")))
-                .isEqualTo("127.0.0.1 knows only a part: store b is gone");
-        assertThat(trouble(with("\"isPartial\":true"))).isEqualTo("127.0.0.1 knows only a part");
+                .isEqualTo("127.0.0.1 returned partial data: store b is gone");
+        assertThat(trouble(with("\"isPartial\":true")))
+                .isEqualTo("127.0.0.1 returned partial data");
         assertThat(ask(with("\"isPartial\":false,\"warnings\":[\"PromQL info: no counter\"]")))
                 .isEqualTo(new CheckReply.Measured(0, ""));
     }
@@ -144,7 +145,7 @@ final class PrometheusServerTest {
         assertThat(ask(FakePrometheus.never(), Duration.ofMillis(200)))
                 .isInstanceOf(CheckReply.Trouble.class);
         fake.close();
-        assertThat(trouble(FakePrometheus.vector("1"))).contains("does not take connections");
+        assertThat(trouble(FakePrometheus.vector("1"))).contains("is not accepting connections");
     }
 
     private String trouble(Reply reply) {

@@ -62,7 +62,7 @@ class UpdaterTest {
     void aDownloadThatFailsChangesNothing() {
         Updater updater = updater(Behavior.DEFAULT);
 
-        update(updater, "", Optional.of("the download was answered with 404"));
+        update(updater, "", Optional.of("the download failed with status 404"));
 
         assertThat(running).isEqualTo("0.161.0");
         assertThat(phases()).containsExactly("downloading", "failed");

@@ -93,7 +93,7 @@ class ChildPreparationTest {
                 .hasMessage("the signature is refused");
         assertThatThrownBy(() ->
                         preparation.prepare(offer("vSlow"), folder, SERVICE, preparation::cancel))
-                .hasMessageContaining("ended before it was done");
+                .hasMessageContaining("exited early");
     }
 
     /** Seen with a packaged updater: the child did not start. */

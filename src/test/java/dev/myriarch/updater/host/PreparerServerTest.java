@@ -194,7 +194,7 @@ class PreparerServerTest {
     @ParameterizedTest
     @CsvSource({
         "another-version, calls itself «otelcol version 1.0.9»",
-        "another-distribution, has no program otelcol",
+        "another-distribution, does not contain otelcol",
         "another-platform, for another platform",
     })
     void aValidSignatureDoesNotMakeItTheRightProgram(String name, String reason)
@@ -207,7 +207,7 @@ class PreparerServerTest {
         PackageOffer good = offer("/packages/whole", "good");
         refused(
                 new PackageOffer("v1.2.0", good.url(), Map.of(), good.sha256(), good.signature()),
-                "the signature of the package is refused: it was signed by https://github.com/");
+                "the package signature was rejected: it was signed by https://github.com/");
         refused(
                 new PackageOffer(
                         good.version(),
@@ -231,7 +231,7 @@ class PreparerServerTest {
                         Map.of(),
                         good.sha256(),
                         good.signature()),
-                "its SHA-256 is different");
+                "SHA-256 does not match");
         assertThat(folder.resolve("spool")).isEmptyDirectory();
     }
 
@@ -291,7 +291,7 @@ class PreparerServerTest {
                     exchange.sendResponseHeaders(503, -1);
                     exchange.close();
                 });
-        refused(offer("/packages/busy", "good"), "did not arrive in 10 tries");
+        refused(offer("/packages/busy", "good"), "failed after 10 attempts");
         assertThat(asked).hasSize(10);
     }
 
@@ -299,11 +299,11 @@ class PreparerServerTest {
     void redirectsLeadOnlyToAllowedAddressesAndAnEnd() throws IOException {
         redirect("/packages/away", "http://127.0.0.2/packages/whole/good");
         refused(offer("/packages/away", "good"), "http://127.0.0.2:80 are not allowed");
-        refused(offer("/packages/a b", "good"), "no plain http or https address");
+        refused(offer("/packages/a b", "good"), "not a plain http or https URL");
         redirect("/packages/on", address("/packages/whole/good"));
         prepare(offer("/packages/on", "good"));
         redirect("/packages/round", address("/packages/round/good"));
-        refused(offer("/packages/round", "good"), "too often");
+        refused(offer("/packages/round", "good"), "too many times");
     }
 
     private void redirect(String path, String target) {

@@ -62,6 +62,6 @@ class SystemdTest {
     @Test
     void aSystemdThatHangsIsLeft() throws IOException {
         Systemd systemd = systemd("sleep 600", Duration.ofMillis(200));
-        assertThatThrownBy(systemd::stop).hasMessageContaining("did not end within");
+        assertThatThrownBy(systemd::stop).hasMessageContaining("did not finish within");
     }
 }

@@ -88,7 +88,7 @@ class CourseTest {
     void withoutAVersionBeforeThereIsNoWayBack(Task failing) {
         Walk walk = Walk.of(Course.begin(false, false), Set.of(failing));
         assertThat(walk.way())
-                .isEqualTo(new Way.Back(failing + " failed", "there is no version before it"));
+                .isEqualTo(new Way.Back(failing + " failed", "there is no previous version"));
         assertThat(walk.tasks()).last().isEqualTo(Task.TIDY);
         assertThat(walk.tasks())
                 .as("the service is not left stopped")

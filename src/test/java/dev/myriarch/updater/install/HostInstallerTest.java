@@ -129,7 +129,7 @@ class HostInstallerTest {
     @Test
     void theActiveVersionIsNeverOverwritten() throws IOException {
         Progress last = install("1.0.0", false);
-        assertThat(last.error()).contains("active already, but its program");
+        assertThat(last.error()).contains("already active, but the binary");
         assertThat(host.program("1.0.0")).hasBinaryContent(ScriptedHost.collector("1.0.0", true));
     }
 
@@ -173,7 +173,7 @@ class HostInstallerTest {
         host.trouble = "stop";
         Progress last = install("1.1.0", true);
         assertThat(last.phase()).isEqualTo("rolled_back");
-        assertThat(last.error()).contains("did not end within 120 s");
+        assertThat(last.error()).contains("did not finish within 120 s");
         assertThat(host.running()).isEqualTo("1.0.0 well");
         assertThat(host.versions().active()).isEqualTo(SemanticVersion.parse("1.0.0"));
     }
@@ -184,7 +184,7 @@ class HostInstallerTest {
         Progress last = install("1.1.0", true);
         assertThat(last.phase()).isEqualTo("failed");
         assertThat(last.isHealthy()).isFalse();
-        assertThat(last.error()).contains("the way back failed too: «systemctl start»");
+        assertThat(last.error()).contains("the rollback failed too: «systemctl start»");
         assertThat(host.journal()).exists();
         assertThat(host.running()).isEmpty();
 
@@ -199,7 +199,7 @@ class HostInstallerTest {
     @Test
     void theFirstVersionOfAHostCanBeInstalled() throws IOException {
         host = new ScriptedHost(folder.resolve("empty"), Activation.SYMLINK, clock);
-        assertThat(install("1.1.0", false).error()).contains("there is no version before it");
+        assertThat(install("1.1.0", false).error()).contains("there is no previous version");
         assertThat(install("1.2.0", true).phase()).isEqualTo("succeeded");
         assertThat(host.running()).isEqualTo("1.2.0 well");
     }

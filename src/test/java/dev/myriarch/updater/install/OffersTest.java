@@ -26,9 +26,9 @@ class OffersTest {
                 "v1.1.0, 1.2.0, -, -, true, -",
                 "v1.1.0, 1.2.0, 1.1.0, 1.1.5, true, update.minimumVersion",
                 "v1.2.0, 1.1.0, -, 1.2.0, false, -",
-                "1.2.0, 1.1.0, -, -, false, a version that is none",
-                "v1.2, 1.1.0, -, -, false, a version that is none",
-                "v../../etc, 1.1.0, -, -, false, a version that is none",
+                "1.2.0, 1.1.0, -, -, false, an invalid version",
+                "v1.2, 1.1.0, -, -, false, an invalid version",
+                "v../../etc, 1.1.0, -, -, false, an invalid version",
             })
     void versionsAreJudgedOnTheHost(
             String offered,

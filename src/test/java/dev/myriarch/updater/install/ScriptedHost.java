@@ -190,7 +190,7 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
 
     private void fail(String what) throws IOException {
         if (trouble.equals(what)) {
-            throw new IOException("«systemctl " + what + "» did not end within 120 s");
+            throw new IOException("«systemctl " + what + "» did not finish within 120 s");
         }
     }
 

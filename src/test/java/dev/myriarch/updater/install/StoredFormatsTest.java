@@ -72,7 +72,7 @@ class StoredFormatsTest {
         Path file = Files.writeString(folder.resolve("journal.json"), "{\"format\": 2}");
         assertThatThrownBy(() -> Stored.read(file, Journal::of))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("journal.json cannot be understood")
+                .hasMessageContaining("journal.json cannot be parsed")
                 .hasMessageContaining("format must be between 1 and 1");
     }
 }

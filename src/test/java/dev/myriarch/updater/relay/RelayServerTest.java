@@ -322,6 +322,6 @@ class RelayServerTest {
         assertThat(relay.archives().report())
                 .hasEntrySatisfying(
                         "failed:" + offer.sha256(),
-                        reason -> assertThat(reason).contains("its SHA-256 is different"));
+                        reason -> assertThat(reason).contains("SHA-256 does not match"));
     }
 }

@@ -141,16 +141,16 @@ class UpdaterSettingsTest {
                                 """,
                                 Map.of("MYRIARCH_UPDATER_STATEDIRR", "x")))
                 .hasMessageContaining("server.endpoint: must be an address such as wss://")
-                .hasMessageContaining("server.token: is there beside server.tokenFile")
+                .hasMessageContaining("server.token: conflicts with server.tokenFile")
                 .hasMessageContaining("stateDir: must be an absolute path, and not here")
                 .hasMessageContaining("did you mean update?")
                 .hasMessageContaining("update.binary: must be the name of a file")
                 .hasMessageContaining(
-                        "update.healthTimeout: is too short for 3 looks, one every 5s")
+                        "update.healthTimeout: is too short for 3 checks, one every 5s")
                 .hasMessageContaining("container.supervisorCommand: is missing")
                 .hasMessageContaining("relay.site: must be a site.id")
                 .hasMessageContaining("relay.url: must have no path")
-                .hasMessageContaining("relay.maxBytesPerSecond: is too little for 100 hosts")
+                .hasMessageContaining("relay.maxBytesPerSecond: is too low for 100 hosts")
                 .hasMessageContaining("did you mean MYRIARCH_UPDATER_STATE_DIR?");
     }
 
@@ -164,7 +164,7 @@ class UpdaterSettingsTest {
         "^a|b$, the whole identity",
         "^a\\$, the whole identity",
         "^(?m)a$, must not have",
-        "^(a$, no regular expression",
+        "^(a$, not a valid regular expression",
     })
     void theIdentityOfSignersIsAWholePattern(String pattern, String problem) {
         assertThat(IdentityPattern.problem(pattern).orElse("")).contains(problem);
