@@ -410,6 +410,10 @@ paths:
           in: query
           description: A field, with a leading dash for descending; state puts the worst first
           schema: {type: string, default: hostname}
+        - name: after
+          in: query
+          description: HOSTNAME/ID of the last agent on the previous page. Faster than offset for deep pages; needs sort=hostname
+          schema: {type: string}
         - {$ref: "#/components/parameters/format"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}

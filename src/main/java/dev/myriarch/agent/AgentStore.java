@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** The stored inventory. Every write says whether it hit; the caller looks. */
 public interface AgentStore {
@@ -25,6 +26,12 @@ public interface AgentStore {
     List<Agent> findBriefly(Collection<AgentId> ids);
 
     AgentPage list(AgentQuery query);
+
+    /**
+     * The page that follows a position; unlike an offset it costs the same at any depth. The query
+     * must be sorted by host name.
+     */
+    AgentPage listAfter(AgentQuery query, ListPosition position);
 
     /** Every agent that matches, in the order of the query, regardless of its page. */
     List<AgentId> matching(AgentQuery query);
@@ -86,8 +93,12 @@ public interface AgentStore {
     /** All agents of a replica that is gone or stops; returns who they were. */
     List<AgentId> markReplicaOffline(String replica, DisconnectCause cause, Instant now);
 
-    /** Online agents without a message since {@code before} become offline; returns them. */
-    List<AgentId> markStaleOffline(Instant before, Instant now);
+    /**
+     * Online agents without a message since {@code before} become offline, each with an event;
+     * returns them.
+     */
+    List<AgentId> markStaleOffline(
+            Instant before, Instant now, Function<AgentId, AgentEvent> event);
 
     /**
      * An agent that was heard after it went offline was taken for lost too early and is online

@@ -232,7 +232,7 @@ final class Admission {
             // A poll is no newcomer, and its agent would count as offline after a long wait.
             boolean isNew = transport == Transport.WEBSOCKET;
             if (isNew && isBehind(now) && !whileBehind.tryTake(now)) {
-                return Optional.of(refused(429, returns.takeWhileBehind(now), "busy"));
+                return Optional.of(refused(429, returns.take(now), "busy"));
             }
             return replica.tryTake(now)
                     ? Optional.empty()

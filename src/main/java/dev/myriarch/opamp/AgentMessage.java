@@ -8,6 +8,7 @@ import dev.myriarch.domain.RemoteConfigStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * One AgentToServer in our own terms: bounded, redacted, texts instead of wire values. What the
@@ -95,11 +96,11 @@ record AgentMessage(
 
     /**
      * @param hash of the redacted body
-     * @param body redacted
-     * @param tree the same, where it is one file that parses
+     * @param body redacted; for a repeated report it is computed only if needed
+     * @param tree the same, if the report is no repeat and is one file that parses
      */
     record EffectiveConfigReport(
-            ConfigHash hash, byte[] body, String contentType, Optional<Value> tree) {}
+            ConfigHash hash, Supplier<byte[]> body, String contentType, Optional<Value> tree) {}
 
     record RemoteConfigReport(Optional<ConfigHash> hash, RemoteConfigStatus status, String error) {}
 

@@ -1,8 +1,10 @@
 package dev.myriarch.opamp;
 
 import dev.myriarch.agent.Agent;
+import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.base.UuidV7;
 import dev.myriarch.domain.AgentId;
+import dev.myriarch.domain.AgentKind;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,7 +35,8 @@ final class AgentSession {
     private volatile boolean ended;
     private volatile Heard heard;
     private volatile Optional<Rival> rival = Optional.empty();
-    private SessionState state;
+    private volatile SessionState state;
+    private Optional<ConfigProof> earlyProof = Optional.empty();
     private boolean assignmentOwed;
     private volatile boolean linkOwed;
     private volatile boolean reportsMissing;
@@ -142,6 +145,23 @@ final class AgentSession {
     void state(SessionState next) {
         checkTurn();
         state = next;
+    }
+
+    boolean isBridge() {
+        return state.agent().kind() == AgentKind.BRIDGE;
+    }
+
+    /** Keeps a comparison until the agent says that it applied the offer. Only with the turn. */
+    void earlyProof(Optional<ConfigProof> proof) {
+        checkTurn();
+        earlyProof = proof;
+    }
+
+    /** Only with the turn. */
+    Optional<ConfigProof> takeEarlyProof() {
+        Optional<ConfigProof> proof = earlyProof;
+        earlyProof(Optional.empty());
+        return proof;
     }
 
     /** Whether the fleet of the agent is to be evaluated. Only with the turn. */

@@ -26,7 +26,8 @@ final class ConfigDecider {
             return;
         }
         draft.add(
-                new AgentWrite.EffectiveConfig(report.hash(), report.body(), report.contentType()));
+                new AgentWrite.EffectiveConfig(
+                        report.hash(), report.body().get(), report.contentType()));
         draft.contents(contents.withEffectiveConfig(Optional.of(report.hash())));
     }
 

@@ -52,11 +52,17 @@ final class ConfigProver {
         KnownAgent agent = session.state().agent();
         Optional<ConfigHash> report = agent.uncompared();
         if (report.isEmpty()) {
+            compareEarly(session, message);
             return false;
         }
         ConfigHash offer = agent.wanted().desired().orElseThrow();
         try {
-            Optional<ConfigProof> proof = compare(offer, report.get(), message);
+            Optional<ConfigProof> proof =
+                    session.takeEarlyProof()
+                            .filter(early ->
+                                    early.offer().equals(offer)
+                                            && early.report().equals(report.get()))
+                            .or(() -> compare(offer, report.get(), message));
             compared(session, offer, report.get(), proof.map(ConfigProof::result));
             if (proof.isEmpty() || !inventory.store().storeProof(session.id(), proof.get())) {
                 return false;
@@ -68,6 +74,27 @@ final class ConfigProver {
             LOG.log(Level.WARNING, "agent " + session.id() + ": the comparison failed", e);
             compared(session, offer, report.get(), Optional.empty());
             return false;
+        }
+    }
+
+    /**
+     * A supervisor reports the new configuration seconds before it says that it applied it.
+     * Comparing now saves reading and parsing it again then.
+     */
+    private void compareEarly(AgentSession session, AgentMessage message) {
+        Optional<AgentMessage.EffectiveConfigReport> report =
+                message.report().effectiveConfig().filter(each -> each.tree().isPresent());
+        Optional<ConfigHash> offer = report.flatMap(_ -> session.state().agent().applying());
+        if (offer.isEmpty()) {
+            return;
+        }
+        try {
+            // Only without differences: an agent decides how much memory those take.
+            session.earlyProof(
+                    compare(offer.get(), report.orElseThrow().hash(), message)
+                            .filter(proof -> proof.differences().isEmpty()));
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "agent " + session.id() + ": the comparison is postponed", e);
         }
     }
 

@@ -146,6 +146,16 @@ record KnownAgent(
                 : Optional.of(report);
     }
 
+    /** The desired configuration, while the collector says that it is applying it. */
+    Optional<ConfigHash> applying() {
+        return remoteConfig
+                .filter(status ->
+                        kind == AgentKind.COLLECTOR
+                                && status.status() == RemoteConfigStatus.APPLYING)
+                .filter(status -> status.hash().equals(wanted.desired()))
+                .flatMap(Reported.RemoteConfig::hash);
+    }
+
     static KnownAgent unknown() {
         return new KnownAgent(
                 false,

@@ -8,39 +8,33 @@ import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.RemoteConfigStatus;
 import dev.myriarch.opamp.AgentMessage.ComponentsReport;
 import dev.myriarch.opamp.AgentMessage.DescriptionReport;
-import dev.myriarch.opamp.AgentMessage.EffectiveConfigReport;
 import dev.myriarch.opamp.AgentMessage.HealthReport;
 import dev.myriarch.opamp.AgentMessage.RemoteConfigReport;
 import dev.myriarch.opamp.AgentMessage.Report;
-import dev.myriarch.opamp.proto.AgentConfigFile;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.AgentToServerFlags;
 import dev.myriarch.opamp.proto.AvailableComponents;
 import dev.myriarch.opamp.proto.ComponentDetails;
-import dev.myriarch.opamp.proto.EffectiveConfig;
 import dev.myriarch.redaction.SecretRedactor;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Turns wire messages into ours. Immutable. */
+/** Turns wire messages into ours. Thread-safe. */
 final class MessageMapper {
     private static final int UID_BYTES = 16;
     private static final int MAX_HASH_BYTES = 64;
     private static final int MAX_KINDS = 32;
     private static final int MAX_COMPONENTS_PER_KIND = 1000;
     private static final int MAX_COMPONENT_NAME = 128;
-    private static final int MAX_CONTENT_TYPE = 128;
-    private static final String YAML = "text/yaml";
 
     private final SecretRedactor redactor;
-    private final long maxEffectiveConfigBytes;
+    private final EffectiveConfigs effectiveConfigs;
 
     MessageMapper(SecretRedactor redactor, long maxEffectiveConfigBytes) {
         this.redactor = redactor;
-        this.maxEffectiveConfigBytes = maxEffectiveConfigBytes;
+        this.effectiveConfigs = new EffectiveConfigs(redactor, maxEffectiveConfigBytes);
     }
 
     /** Empty when the instance UID is not 16 bytes, or all of them are zero. */
@@ -56,7 +50,7 @@ final class MessageMapper {
                                         AgentToServerFlags
                                                 .AgentToServerFlags_RequestInstanceUid_VALUE),
                                 message.hasAgentDisconnect(),
-                                report(message)));
+                                report(id, message)));
     }
 
     private static Optional<AgentId> id(ByteString uid) {
@@ -68,7 +62,7 @@ final class MessageMapper {
                 : Optional.empty();
     }
 
-    private Report report(AgentToServer message) {
+    private Report report(AgentId id, AgentToServer message) {
         return new Report(
                 message.hasAgentDescription()
                         ? Optional.of(
@@ -84,7 +78,7 @@ final class MessageMapper {
                         : Optional.empty(),
                 message.hasHealth() ? Optional.of(health(message)) : Optional.empty(),
                 message.hasEffectiveConfig()
-                        ? effectiveConfig(message.getEffectiveConfig())
+                        ? effectiveConfigs.read(id, message.getEffectiveConfig())
                         : Optional.empty(),
                 message.hasRemoteConfigStatus() ? remoteConfig(message) : Optional.empty(),
                 message.hasAvailableComponents()
@@ -125,43 +119,6 @@ final class MessageMapper {
                         hash(reported.getLastRemoteConfigHash()),
                         status,
                         AttributeText.redacted(reported.getErrorMessage(), redactor)));
-    }
-
-    /** An empty body is none: the supervisor sends one before its collector has reported. */
-    private Optional<EffectiveConfigReport> effectiveConfig(EffectiveConfig config) {
-        Map<String, AgentConfigFile> files = new TreeMap<>(config.getConfigMap().getConfigMapMap());
-        files.values().removeIf(file -> file.getBody().isEmpty());
-        long size = files.values().stream().mapToLong(file -> file.getBody().size()).sum();
-        if (files.isEmpty() || size > maxEffectiveConfigBytes) {
-            return Optional.empty();
-        }
-        String type = files.values().iterator().next().getContentType();
-        String contentType = type.isEmpty() || type.length() > MAX_CONTENT_TYPE ? YAML : type;
-        SecretRedactor.Redacted redacted = redacted(files);
-        byte[] body = redacted.text().getBytes(StandardCharsets.UTF_8);
-        return Optional.of(
-                new EffectiveConfigReport(ConfigHash.of(body), body, contentType, redacted.tree()));
-    }
-
-    /** One file as it is; several as documents in the order in which a supervisor merges them. */
-    private SecretRedactor.Redacted redacted(Map<String, AgentConfigFile> files) {
-        if (files.size() == 1) {
-            return redacted(files.values().iterator().next());
-        }
-        StringBuilder text = new StringBuilder();
-        files.forEach((name, file) -> {
-            String comment = redactor.redactMessage(name).replaceAll("\\p{Cntrl}", " ");
-            text.append("--- # ").append(comment).append('\n');
-            text.append(redacted(file).text());
-            if (text.charAt(text.length() - 1) != '\n') {
-                text.append('\n');
-            }
-        });
-        return new SecretRedactor.Redacted(text.toString(), Optional.empty());
-    }
-
-    private SecretRedactor.Redacted redacted(AgentConfigFile file) {
-        return redactor.readConfig(file.getBody().toStringUtf8());
     }
 
     private static Optional<ComponentsReport> components(AvailableComponents available) {

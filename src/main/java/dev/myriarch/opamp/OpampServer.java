@@ -134,17 +134,15 @@ public final class OpampServer implements AutoCloseable {
     /** Leader: agents that were not heard for too long are offline. */
     public void sweep() {
         Instant now = ports.clock().instant();
-        List<AgentId> stale = store.markStaleOffline(now.minus(settings.offlineAfter()), now);
-        for (AgentId id : stale) {
-            store.addEvent(
-                    AgentEventType.DISCONNECTED.event(
-                            id,
-                            now,
-                            Severity.WARNING,
-                            "nothing was heard for " + settings.offlineAfter().toSeconds() + " s",
-                            Map.of("cause", DisconnectCause.NETWORK.text())));
-        }
-        publish(stale);
+        String text = "nothing was heard for " + settings.offlineAfter().toSeconds() + " s";
+        Map<String, String> details = Map.of("cause", DisconnectCause.NETWORK.text());
+        publish(
+                store.markStaleOffline(
+                        now.minus(settings.offlineAfter()),
+                        now,
+                        id ->
+                                AgentEventType.DISCONNECTED.event(
+                                        id, now, Severity.WARNING, text, details)));
         publish(manager.expire());
     }
 
@@ -189,7 +187,12 @@ public final class OpampServer implements AutoCloseable {
     private void onEvent(BusEvent event) {
         switch (event) {
             case BusEvent.DesiredStateChanged(List<AgentId> agents) -> agents.forEach(this::push);
-            case BusEvent.AssignmentChanged(List<AgentId> agents) -> agents.forEach(this::push);
+            // Its fleet decides whether a Bridge is locked. Other agents only get what is desired.
+            case BusEvent.AssignmentChanged(List<AgentId> agents) ->
+                    agents.forEach(agent ->
+                            sessions.find(agent)
+                                    .filter(AgentSession::isBridge)
+                                    .ifPresent(this::push));
             case BusEvent.AgentCommanded(List<AgentId> agents) -> agents.forEach(this::push);
             case BusEvent.AgentMoved(AgentId agent, String replica) ->
                     manager.moved(agent, replica);

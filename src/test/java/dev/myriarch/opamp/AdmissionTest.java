@@ -129,7 +129,7 @@ class AdmissionTest {
                 longest = Math.max(longest, refused.retryAfter().orElseThrow().toSeconds());
             }
         }
-        assertThat(longest).isEqualTo(35);
+        assertThat(longest).isEqualTo(15);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.myriarch.opamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.audit.AuditEvent;
 import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
@@ -12,6 +13,7 @@ import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.DisconnectCause;
+import dev.myriarch.domain.Severity;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentDisconnect;
 import dev.myriarch.opamp.proto.AgentToServer;
@@ -226,7 +228,14 @@ class ConversationPgTest {
         Conversation conversation = desk.websocket();
         Desk.answer(conversation, described(ONE, 0, "edge-1"));
         Instant now = desk.clock.instant();
-        assertThat(desk.store.markStaleOffline(now.plusSeconds(1), now)).containsExactly(ONE);
+        assertThat(
+                        desk.store.markStaleOffline(
+                                now.plusSeconds(1),
+                                now,
+                                id ->
+                                        AgentEventType.DISCONNECTED.event(
+                                                id, now, Severity.WARNING, "silent", Map.of())))
+                .containsExactly(ONE);
         desk.published.clear();
         desk.sessions.find(ONE).orElseThrow().wantRefresh();
         Desk.answer(conversation, message(ONE, 1).build());

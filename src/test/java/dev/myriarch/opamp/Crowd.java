@@ -19,6 +19,7 @@ import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentRemoteConfig;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ComponentHealth;
+import dev.myriarch.opamp.proto.EffectiveConfig;
 import dev.myriarch.opamp.proto.KeyValue;
 import dev.myriarch.opamp.proto.RemoteConfigStatus;
 import dev.myriarch.opamp.proto.RemoteConfigStatuses;
@@ -203,6 +204,23 @@ final class Crowd implements AutoCloseable {
                                             .setStatus(
                                                     RemoteConfigStatuses
                                                             .RemoteConfigStatuses_APPLIED)));
+        }
+
+        /**
+         * Its collector runs {@code running}, and the supervisor still waits whether it stays
+         * healthy.
+         */
+        ServerToAgent applying(AgentRemoteConfig offer, AgentRemoteConfig running) {
+            return say(
+                    message()
+                            .setEffectiveConfig(
+                                    EffectiveConfig.newBuilder().setConfigMap(running.getConfig()))
+                            .setRemoteConfigStatus(
+                                    RemoteConfigStatus.newBuilder()
+                                            .setLastRemoteConfigHash(offer.getConfigHash())
+                                            .setStatus(
+                                                    RemoteConfigStatuses
+                                                            .RemoteConfigStatuses_APPLYING)));
         }
 
         /** Speaks on another connection from now on; the older one is simply gone. */

@@ -344,7 +344,8 @@ class MessageDeciderTest {
     @Test
     void anEffectiveConfigurationIsWrittenOnceAndNeverForABridge() {
         EffectiveConfigReport report =
-                new EffectiveConfigReport(NEW, new byte[] {'a'}, "text/yaml", Optional.empty());
+                new EffectiveConfigReport(
+                        NEW, () -> new byte[] {'a'}, "text/yaml", Optional.empty());
         AgentMessage message =
                 message(
                         8,

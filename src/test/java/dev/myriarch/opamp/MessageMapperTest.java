@@ -122,8 +122,8 @@ class MessageMapperTest {
     void anEffectiveConfigurationWithoutTypeIsYamlAndAnEmptyOneIsNone() {
         var stored = report(effective(Map.of("", "a: 1\n"))).effectiveConfig().orElseThrow();
         assertThat(stored.contentType()).isEqualTo("text/yaml");
-        assertThat(new String(stored.body(), StandardCharsets.UTF_8)).isEqualTo("a: 1\n");
-        assertThat(stored.hash()).isEqualTo(ConfigHash.of(stored.body()));
+        assertThat(new String(stored.body().get(), StandardCharsets.UTF_8)).isEqualTo("a: 1\n");
+        assertThat(stored.hash()).isEqualTo(ConfigHash.of(stored.body().get()));
         assertThat(report(effective(Map.of("", ""))).effectiveConfig()).isEmpty();
         assertThat(report(effective(Map.of())).effectiveConfig()).isEmpty();
         assertThat(report(effective(Map.of("", "x".repeat(1001)))).effectiveConfig()).isEmpty();
@@ -132,7 +132,7 @@ class MessageMapperTest {
     @Test
     void secretsAreGoneBeforeAnybodySeesTheConfiguration() {
         var stored = report(effective(Map.of("", "token: abc\n"))).effectiveConfig().orElseThrow();
-        assertThat(new String(stored.body(), StandardCharsets.UTF_8))
+        assertThat(new String(stored.body().get(), StandardCharsets.UTF_8))
                 .startsWith("token: '[REDACTED:")
                 .doesNotContain("abc");
     }
@@ -143,7 +143,7 @@ class MessageMapperTest {
                 report(effective(Map.of("b", "x: 1", "a\n", "z: 2\n")))
                         .effectiveConfig()
                         .orElseThrow();
-        assertThat(new String(stored.body(), StandardCharsets.UTF_8))
+        assertThat(new String(stored.body().get(), StandardCharsets.UTF_8))
                 .isEqualTo("--- # a \nz: 2\n--- # b\nx: 1\n");
     }
 
@@ -213,5 +213,23 @@ class MessageMapperTest {
         assertThat(components.get("exporters"))
                 .contains("debug", "nop", "otlp", "otlp_grpc")
                 .isSorted();
+    }
+
+    @Test
+    void aRepeatedConfigurationIsNotParsedAgainAndStillRedacted() {
+        var first =
+                report(effective(Map.of("", "password: first\n"))).effectiveConfig().orElseThrow();
+        var repeat =
+                report(effective(Map.of("", "password: first\n"))).effectiveConfig().orElseThrow();
+        var other =
+                report(effective(Map.of("", "password: other\n"))).effectiveConfig().orElseThrow();
+
+        assertThat(first.tree()).isPresent();
+        assertThat(repeat.tree()).isEmpty();
+        assertThat(repeat.hash()).isEqualTo(first.hash()).isNotEqualTo(other.hash());
+        assertThat(repeat.body().get())
+                .isEqualTo(first.body().get())
+                .asString()
+                .doesNotContain("first");
     }
 }

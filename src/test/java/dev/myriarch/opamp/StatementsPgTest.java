@@ -3,17 +3,24 @@ package dev.myriarch.opamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.AgentEvent;
+import dev.myriarch.agent.AgentEventType;
+import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
+import dev.myriarch.domain.Severity;
+import dev.myriarch.opamp.proto.AgentRemoteConfig;
 import dev.myriarch.opamp.proto.ServerErrorResponseType;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -228,5 +235,77 @@ final class StatementsPgTest {
                     .extracting(AgentEvent::type)
                     .containsExactly("registered", "fleet_changed", "config_offered");
         }
+    }
+
+    @Test
+    void aFleetThatFallsSilentGoesOfflineInPieces() {
+        crowd.activate("r1", "");
+        for (int i = 0; i < 260; i++) {
+            settled(i);
+        }
+        crowd.database.takeStatements();
+        Instant later = Instant.parse("2100-01-01T00:00:00Z");
+
+        List<AgentId> silent =
+                crowd.reads.markStaleOffline(
+                        later,
+                        later,
+                        id ->
+                                AgentEventType.DISCONNECTED.event(
+                                        id, later, Severity.WARNING, "silent", Map.of()));
+
+        assertThat(taken())
+                .containsExactly(
+                        "SELECT agents",
+                        "BEGIN",
+                        "UPDATE agents",
+                        "INSERT agent_events",
+                        "BEGIN",
+                        "UPDATE agents",
+                        "INSERT agent_events");
+        assertThat(silent).hasSize(260);
+        assertThat(AgentEvents.latest(crowd.reads, silent.getLast(), 1))
+                .extracting(AgentEvent::text)
+                .containsExactly("silent");
+    }
+
+    @Test
+    void aReportThatCameBeforeItsStatusIsNotReadAgain() {
+        crowd.activate("r1", "");
+        Crowd.Member member = crowd.member(1);
+        AgentRemoteConfig offer = member.introduce().getRemoteConfig();
+        member.applying(offer, offer);
+        assertThat(proof(member)).isEmpty();
+        crowd.database.takeStatements();
+
+        member.applied(offer);
+
+        assertThat(taken()).doesNotContain("SELECT effective_configs");
+        assertThat(proof(member)).contains(ConfigProof.Result.VERIFIED);
+    }
+
+    @Test
+    void anEarlyComparisonDoesNotProveAnotherOffer() {
+        crowd.activate("r1", "");
+        Crowd.Member member = crowd.member(1);
+        AgentRemoteConfig first = member.introduce().getRemoteConfig();
+        member.applying(first, first);
+        crowd.activate("r2", "extensions: {pprof: {}}\n");
+        assertThat(crowd.assignment.reassignAll()).isOne();
+        assertThat(crowd.database.update(OFFER_ALL, Jdbc.Binder.NONE)).isOne();
+        crowd.desk.pushes().push(crowd.session(member.id));
+
+        member.applied(member.pushed.getLast().getRemoteConfig());
+
+        assertThat(proof(member)).contains(ConfigProof.Result.DIFFERS);
+    }
+
+    private Optional<ConfigProof.Result> proof(Crowd.Member member) {
+        return crowd.reads
+                .find(member.id)
+                .orElseThrow()
+                .reported()
+                .proof()
+                .map(ConfigProof::result);
     }
 }

@@ -9,6 +9,7 @@ import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentState;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.AgentStore.StoredEvent;
+import dev.myriarch.agent.ListPosition;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.SharedTrouble;
 import dev.myriarch.assignment.AgentExplanation;
@@ -181,6 +182,7 @@ public final class AgentHandlers {
                 AgentQueries.list(query, outdated -> versions(outdated, newest))
                         .map(each -> each.within(fleets));
         ListFormat format = ListFormat.of(query.text("format"), request.header("Accept"));
+        Optional<ListPosition> after = AgentQueries.after(query, format);
         if (format != ListFormat.JSON) {
             List<AgentId> ids = wanted.map(agents::matching).orElse(List.of());
             return ListFile.of(
@@ -195,7 +197,10 @@ public final class AgentHandlers {
                             piece -> rows(piece, fleets)));
         }
         AgentPage page =
-                wanted.map(agents::list)
+                wanted.map(each ->
+                                after.isPresent()
+                                        ? agents.listAfter(each, after.get())
+                                        : agents.list(each))
                         .orElseGet(() ->
                                 new AgentPage(
                                         List.of(),

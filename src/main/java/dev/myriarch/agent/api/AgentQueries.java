@@ -2,10 +2,13 @@ package dev.myriarch.agent.api;
 
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentQuery.Filter;
+import dev.myriarch.agent.ListPosition;
 import dev.myriarch.agent.SearchTerms;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.gen.Query;
+import dev.myriarch.http.ListFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +77,25 @@ final class AgentQueries {
                                 Filter.NONE)
                         .with(typed.wanted(), typed.unwanted());
         return filters.exclude ? Optional.empty() : Optional.of(wanted);
+    }
+
+    /** Where the page begins, if the request says so. */
+    static Optional<ListPosition> after(Query query, ListFormat format) {
+        return query.text("after")
+                .map(text -> {
+                    checkStorable("after", text);
+                    if (!sort(query).equals("hostname") || format != ListFormat.JSON) {
+                        throw badRequest(
+                                "query parameter after works only for JSON pages with sort=hostname");
+                    }
+                    int slash = text.lastIndexOf('/');
+                    return AgentId.parse(text.substring(slash + 1))
+                            .filter(_ -> slash >= 0)
+                            .map(id -> new ListPosition(text.substring(0, slash), id))
+                            .orElseThrow(() ->
+                                    badRequest(
+                                            "query parameter after must be HOSTNAME/ID of the last agent on the previous page"));
+                });
     }
 
     private static Optional<Boolean> flag(Query query, String name) {

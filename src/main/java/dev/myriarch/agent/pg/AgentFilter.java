@@ -2,6 +2,7 @@ package dev.myriarch.agent.pg;
 
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentState;
+import dev.myriarch.agent.ListPosition;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
 import dev.myriarch.db.Jdbc;
@@ -101,6 +102,18 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
             }
         }
         return builder.build();
+    }
+
+    /** The same, only for agents that follow {@code position} in the order of host names. */
+    AgentFilter after(ListPosition position) {
+        return new AgentFilter(
+                sql + " AND (lower(listing.host_name), listing.agent_id) > (lower(?), ?)",
+                parameters -> {
+                    binder.bind(parameters);
+                    parameters
+                            .text(StoredText.column(position.hostName()))
+                            .uuid(position.id().uuid());
+                });
     }
 
     /** Conditions that all have to hold. */

@@ -27,8 +27,10 @@ final class AgentListingPg {
         this.jdbc = jdbc;
     }
 
-    AgentPage list(AgentQuery query) {
-        AgentFilter filter = AgentFilter.of(query);
+    /**
+     * @param filter selects the items; the total is that of the whole query
+     */
+    AgentPage list(AgentQuery query, AgentFilter filter) {
         List<Agent> items =
                 jdbc.list(
                         pageSql(query, filter),

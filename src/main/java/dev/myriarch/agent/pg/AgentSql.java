@@ -76,19 +76,28 @@ final class AgentSql {
             WHERE id = ? AND replica = ? AND connection_id IS NOT DISTINCT FROM ? AND online
             """;
 
+    static final String OF_REPLICA =
+            "SELECT id FROM agents WHERE replica = ? AND online ORDER BY id";
+
     static final String REPLICA_OFFLINE =
             """
             UPDATE agents SET online = FALSE, disconnected_at = ?, disconnect_cause = ?,
               disconnect_reason = '', updated_at = ?
-            WHERE replica = ? AND online
+            WHERE replica = ? AND online AND id = ANY (?)
             RETURNING id
+            """;
+
+    static final String STALE =
+            """
+            SELECT id FROM agents
+            WHERE online AND COALESCE(last_seen_at, connected_at, created_at) < ? ORDER BY id
             """;
 
     static final String STALE_OFFLINE =
             """
             UPDATE agents SET online = FALSE, disconnected_at = ?, disconnect_cause = 'network',
               disconnect_reason = '', updated_at = ?
-            WHERE online AND COALESCE(last_seen_at, connected_at, created_at) < ?
+            WHERE online AND COALESCE(last_seen_at, connected_at, created_at) < ? AND id = ANY (?)
             RETURNING id
             """;
 

@@ -10,6 +10,7 @@ import dev.myriarch.agent.AgentStanding;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.ConfigProof;
+import dev.myriarch.agent.ListPosition;
 import dev.myriarch.agent.SharedTrouble;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Combiner;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /** The inventory in PostgreSQL: agents, their events, what they reported. Thread-safe. */
@@ -43,7 +46,7 @@ public final class AgentStorePg implements AgentStore {
     private static final int MOST_TOGETHER = 100;
 
     /** Their rows are locked meanwhile, and each page has room for a few new versions only. */
-    private static final int TOUCHED_TOGETHER = 250;
+    private static final int CHANGED_TOGETHER = 250;
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -111,7 +114,12 @@ public final class AgentStorePg implements AgentStore {
 
     @Override
     public AgentPage list(AgentQuery query) {
-        return listing.list(query);
+        return listing.list(query, AgentFilter.of(query));
+    }
+
+    @Override
+    public AgentPage listAfter(AgentQuery query, ListPosition position) {
+        return listing.list(query, AgentFilter.of(query).after(position));
     }
 
     @Override
@@ -201,23 +209,64 @@ public final class AgentStorePg implements AgentStore {
 
     @Override
     public List<AgentId> markReplicaOffline(String replica, DisconnectCause cause, Instant now) {
-        return changed(
-                AgentSql.REPLICA_OFFLINE,
-                parameters ->
-                        parameters.instant(now).text(cause.text()).instant(now).text(replica));
+        return inPieces(
+                database.list(
+                        AgentSql.OF_REPLICA,
+                        parameters -> parameters.text(replica),
+                        AgentStorePg::id),
+                (jdbc, piece) ->
+                        jdbc.list(
+                                AgentSql.REPLICA_OFFLINE,
+                                parameters ->
+                                        parameters
+                                                .instant(now)
+                                                .text(cause.text())
+                                                .instant(now)
+                                                .text(replica)
+                                                .uuids(piece),
+                                AgentStorePg::id));
     }
 
     @Override
-    public List<AgentId> markStaleOffline(Instant before, Instant now) {
-        return changed(
-                AgentSql.STALE_OFFLINE,
-                parameters -> parameters.instant(now).instant(now).instant(before));
+    public List<AgentId> markStaleOffline(
+            Instant before, Instant now, Function<AgentId, AgentEvent> event) {
+        return inPieces(
+                database.list(
+                        AgentSql.STALE, parameters -> parameters.instant(before), AgentStorePg::id),
+                (jdbc, piece) -> {
+                    List<AgentId> stale =
+                            jdbc.list(
+                                    AgentSql.STALE_OFFLINE,
+                                    parameters ->
+                                            parameters
+                                                    .instant(now)
+                                                    .instant(now)
+                                                    .instant(before)
+                                                    .uuids(piece),
+                                    AgentStorePg::id);
+                    EventOfChange.addAll(jdbc, stale.stream().map(event).toList());
+                    return stale;
+                });
+    }
+
+    /**
+     * One statement for a whole fleet would run into its timeout every time, and block the agents
+     * that are reconnecting meanwhile.
+     */
+    private List<AgentId> inPieces(
+            List<AgentId> agents, BiFunction<Jdbc, List<UUID>, List<AgentId>> change) {
+        return agents.stream()
+                .map(AgentId::uuid)
+                .gather(Gatherers.windowFixed(CHANGED_TOGETHER))
+                .flatMap(
+                        piece -> database.inTransaction(jdbc -> change.apply(jdbc, piece)).stream())
+                .toList();
     }
 
     @Override
     public List<AgentId> touchLastSeen(Map<AgentId, Instant> lastSeen) {
         return lastSeen.entrySet().stream()
-                .gather(Gatherers.windowFixed(TOUCHED_TOGETHER))
+                .gather(Gatherers.windowFixed(CHANGED_TOGETHER))
                 .flatMap(some -> touch(some).stream())
                 .toList();
     }

@@ -30,7 +30,7 @@ public final class PgEventBus implements EventBus, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(PgEventBus.class.getName());
     private static final Duration SLICE = Duration.ofMillis(200);
-    private static final Duration FLUSH_INTERVAL = Duration.ofMillis(20);
+    private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
     private static final int MOST_AGENTS = 100_000;
     private static final int MOST_OTHERS = 10_000;
 

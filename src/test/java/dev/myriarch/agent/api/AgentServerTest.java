@@ -157,6 +157,8 @@ final class AgentServerTest {
         assertThat(second.limit()).isEqualTo(2);
         assertThat(second.offset()).isEqualTo(2);
         assertThat(second.total()).isEqualTo(3);
+        assertThat(hosts("/agents?fleet=a&limit=2&after=EDGE-3/" + id(3)))
+                .containsExactly("edge-6", "edge-7");
     }
 
     @Test
@@ -196,6 +198,8 @@ final class AgentServerTest {
 
     @Test
     void aWrongQueryNamesItsParameter() throws Exception {
+        assertThat(refused("/agents?after=host")).contains("must be HOSTNAME/ID");
+        assertThat(refused("/agents?after=host&sort=fleet")).contains("sort=hostname");
         assertThat(refused("/agents?sort=color")).contains("query parameter sort must be one of");
         assertThat(refused("/agents?sort=--fleet")).contains("query parameter sort must be one of");
         assertThat(refused("/agents?attr=site")).contains("query parameter attr must be key=value");

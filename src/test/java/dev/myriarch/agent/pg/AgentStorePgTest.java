@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentEvent;
+import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.Description;
@@ -18,6 +19,7 @@ import dev.myriarch.domain.AgentKind;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.domain.RemoteConfigStatus;
+import dev.myriarch.domain.Severity;
 import dev.myriarch.json.Json;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
@@ -322,7 +324,13 @@ class AgentStorePgTest {
         STORE.touchLastSeen(Map.of(talking, NOW.plusSeconds(80)));
 
         Instant swept = NOW.plusSeconds(100);
-        List<AgentId> stale = STORE.markStaleOffline(NOW.plusSeconds(10), swept);
+        List<AgentId> stale =
+                STORE.markStaleOffline(
+                        NOW.plusSeconds(10),
+                        swept,
+                        id ->
+                                AgentEventType.DISCONNECTED.event(
+                                        id, swept, Severity.WARNING, "silent", Map.of()));
         assertThat(stale).contains(silent).doesNotContain(talking);
         assertThat(read(silent).connection().cause()).contains(DisconnectCause.NETWORK);
 

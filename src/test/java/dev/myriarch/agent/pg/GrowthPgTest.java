@@ -2,8 +2,10 @@ package dev.myriarch.agent.pg;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentState;
+import dev.myriarch.agent.ListPosition;
 import dev.myriarch.auth.EnrollmentToken;
 import dev.myriarch.auth.pg.EnrollmentTokenStorePg;
 import dev.myriarch.db.Database;
@@ -185,5 +187,31 @@ class GrowthPgTest {
         AgentQuery query =
                 ListingCases.query("", Map.of("site.id", List.of("elsewhere")), "hostname", 1);
         assertThat(new AgentStorePg(DATABASE).list(query).total()).isZero();
+    }
+
+    @Test
+    void aDeepPageAfterAPosition() {
+        List<Agent> byOffset =
+                new AgentStorePg(DATABASE)
+                        .list(AgentQuery.all().page("hostname", 11, 1_500))
+                        .items();
+        Agent last = byOffset.getFirst();
+        ListPosition position = new ListPosition(last.description().hostName(), last.id());
+        AgentQuery next = AgentQuery.all().page("hostname", 10, 0);
+        long ofTheFirstPage =
+                RowsRead.during(
+                        DATABASE,
+                        each -> assertThat(new AgentStorePg(each).list(next).items()).hasSize(10));
+
+        assertThat(
+                        RowsRead.during(
+                                DATABASE,
+                                each ->
+                                        assertThat(
+                                                        new AgentStorePg(each)
+                                                                .listAfter(next, position)
+                                                                .items())
+                                                .isEqualTo(byOffset.subList(1, 11))))
+                .isLessThanOrEqualTo(ofTheFirstPage + 10);
     }
 }
