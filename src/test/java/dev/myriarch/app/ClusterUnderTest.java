@@ -47,6 +47,7 @@ final class ClusterUnderTest implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
     private String interval = "1s";
     private List<String> java = SMALL;
+    private Optional<Path> packaged = Optional.empty();
     private String build = System.getProperty("java.class.path");
 
     /** One replica, with the name that it has in the list of replicas. */
@@ -140,6 +141,11 @@ final class ClusterUnderTest implements AutoCloseable {
         build = classPath;
     }
 
+    /** Replicas that start from now on are this {@code bin/myriarchd} of an archive. */
+    void runPackaged(Path program) {
+        packaged = Optional.of(program.toAbsolutePath());
+    }
+
     Replica start(String id) {
         return start(id, Map.of());
     }
@@ -154,13 +160,7 @@ final class ClusterUnderTest implements AutoCloseable {
     Replica start(String id, Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         all.put("MYRIARCH_HA_REPLICA_ID", id);
-        ProcessUnderTest process =
-                launch(
-                        build,
-                        java,
-                        "dev.myriarch.app.Myriarchd",
-                        all,
-                        List.of("serve", "--config", config.toString()));
+        ProcessUnderTest process = serve(all);
         open.add(process::close);
         String address = process.awaitLine("listening on: ", SOON);
         String metrics = process.awaitLine("metrics on: ", SOON);
@@ -173,6 +173,23 @@ final class ClusterUnderTest implements AutoCloseable {
         replicas.add(replica);
         awaitReady(replica);
         return replica;
+    }
+
+    private ProcessUnderTest serve(Map<String, String> environment) {
+        if (packaged.isEmpty()) {
+            return launch(
+                    build,
+                    java,
+                    "dev.myriarch.app.Myriarchd",
+                    environment,
+                    List.of("serve", "--config", config.toString()));
+        }
+        Map<String, String> all = new HashMap<>(environment);
+        all.put("JAVA_TOOL_OPTIONS", String.join(" ", java));
+        return ProcessUnderTest.start(
+                List.of(packaged.get().toString(), "serve", "--config", config.toString()),
+                folder,
+                all);
     }
 
     void awaitReady(Replica replica) {

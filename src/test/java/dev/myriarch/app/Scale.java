@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +44,7 @@ final class Scale implements Callable<Integer> {
             paramLabel = "EVENT",
             split = ",",
             description =
-                    "What happens to them, in this order: change, reconnect, replica-dies, failover,"
+                    "What happens to them, in this order: change, reconnect, restart, replica-dies, failover,"
                             + " versions (default: change).")
     private Set<ScaleEvent> events = EnumSet.of(ScaleEvent.CHANGE);
 
@@ -70,8 +71,9 @@ final class Scale implements Callable<Integer> {
     @Option(
             names = "--rate",
             paramLabel = "NUMBER",
-            description = "Attempts to connect a second at each replica (default: 1000).")
-    private int rate = 1000;
+            description =
+                    "Attempts to connect a second at each replica (default: 1000; several replicas share the processors, and 240 between them).")
+    private Optional<Integer> rate = Optional.empty();
 
     @Option(
             names = "--java",
@@ -96,6 +98,13 @@ final class Scale implements Callable<Integer> {
             paramLabel = "FILE",
             description = "Where the figures go as JSON, too (default: target/scale.json).")
     private Path json = Path.of("target/scale.json");
+
+    @Option(
+            names = "--server",
+            paramLabel = "PROGRAM",
+            description =
+                    "bin/myriarchd of an unpacked archive, which warms up faster (default: the classes of this build).")
+    private Optional<Path> server = Optional.empty();
 
     private final ScaleReport report = new ScaleReport();
 
@@ -177,9 +186,11 @@ final class Scale implements Callable<Integer> {
         try (ScaleFleet fleet =
                 new ScaleFleet(
                         folder, shares, options, events, statements, new ScaleWatch(limit))) {
-            ScaleMeter meter = fleet.begin();
+            ScaleMeter meter = fleet.begin(server);
             report.add(agents, meter.figures());
-            meter.measure("all connect", () -> fleet.connect(rate));
+            int attempts =
+                    rate.orElse(shares.size() == 1 ? 1000 : Math.ceilDiv(240, shares.size()));
+            meter.measure("all connect", () -> fleet.connect(attempts));
             meter.measure("all get a configuration", fleet::awaitConfigured);
             meter.measure("somebody looks at pages", () -> fleet.rest(rest.dividedBy(2)));
             meter.measureAlone("at rest", () -> fleet.rest(rest));

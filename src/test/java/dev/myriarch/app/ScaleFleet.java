@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -86,8 +87,9 @@ final class ScaleFleet implements AutoCloseable {
         settings = settings(events.contains(ScaleEvent.FAILOVER));
     }
 
-    /** Starts the replicas. */
-    ScaleMeter begin() {
+    /** Starts the replicas, from the classes of the build unless a packaged server is given. */
+    ScaleMeter begin(Optional<Path> packaged) {
+        packaged.ifPresent(cluster::runPackaged);
         for (String address : addresses) {
             start("replica-" + (replicas.size() + 1), address);
         }
@@ -145,6 +147,7 @@ final class ScaleFleet implements AutoCloseable {
     private Map<String, String> settings(boolean standby) {
         Map<String, String> all = new HashMap<>();
         all.put("MYRIARCH_HA_HEARTBEAT_INTERVAL", "10s");
+        all.put("MYRIARCH_SERVER_SHUTDOWN_TIMEOUT", "30s");
         all.put("MYRIARCH_HA_REPLICA_TIMEOUT", "30s");
         all.put("MYRIARCH_DATABASE_STATEMENT_TIMEOUT", "15s");
 
@@ -313,6 +316,7 @@ final class ScaleFleet implements AutoCloseable {
                 simulators.forEach(ScaleSimulator::storm);
                 awaitBack(now, connections());
             }
+            case RESTART -> restart();
             case REPLICA_DIES -> replaceLeader();
             case FAILOVER -> {
                 database.failOver();
@@ -325,13 +329,20 @@ final class ScaleFleet implements AutoCloseable {
 
     private void change() {
         long expected = total("configsApplied") + agents();
+        long offered = offers() + agents();
         changes++;
         cluster.change(changes + 1 + "s");
         Duration begin = watch.elapsed();
+        await("every agent is offered the change", () -> offers() >= offered);
+        watch.mark("seconds until all are offered it", begin);
         await("every agent has the change", () -> total("configsApplied") >= expected);
-        watch.say(
-                "every agent runs the change after %d s"
-                        .formatted(watch.elapsed().minus(begin).toSeconds()));
+    }
+
+    private long offers() {
+        return replicas.stream()
+                .mapToLong(
+                        each -> (long) cluster.metric(each, "myriarch_opamp_config_offers_total"))
+                .sum();
     }
 
     private void replaceLeader() {
@@ -344,6 +355,20 @@ final class ScaleFleet implements AutoCloseable {
         // The order of the addresses.
         replicas.add(place, replicas.removeLast());
         awaitBack(now, shares.get(place) * (updaters ? 2 : 1));
+    }
+
+    private void restart() {
+        List<Replica> stopped = replicas();
+        stopped.forEach(each -> each.process().signal("TERM"));
+        stopped.forEach(each -> each.process().process().onExit().join());
+        replicas.clear();
+        Instant now = Instant.now();
+        for (int place = 0; place < stopped.size(); place++) {
+            start(stopped.get(place).id() + "-next", addresses.get(place));
+        }
+        Duration ready = watch.elapsed();
+        awaitBack(now, connections());
+        watch.mark("seconds from ready until all are online", ready);
     }
 
     private void versions() {

@@ -30,7 +30,7 @@ record ScaleMachine(long openFiles, long ports, long megabytes) {
     private static final int DATABASE = 500;
 
     /** Of a connection in the server, the simulator and the kernel, in kilobytes. */
-    private static final int CONNECTION = 170;
+    private static final int CONNECTION = 80;
 
     /** The machine cannot play such a fleet; the message says why, and what it can play. */
     static final class TooSmallException extends RuntimeException {

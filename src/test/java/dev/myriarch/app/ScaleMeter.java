@@ -88,6 +88,7 @@ final class ScaleMeter {
         double agents = fleet.connections();
         Map<String, Double> all = new LinkedHashMap<>();
         all.put("seconds", seconds);
+        all.putAll(watch.takeMarks());
         // What another process used before tells nothing of the one that took its place.
         if (before.processes().equals(after.processes())) {
             all.put("cores of the replicas", cores(before.servers(), after.servers(), seconds));

@@ -18,10 +18,16 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ScaleProbe implements AutoCloseable {
     private static final Map<String, String> PAGES =
             Map.of(
-                    "agent list", "/api/v1/agents?limit=50",
-                    "facets", "/api/v1/agents/facets",
-                    "overview", "/api/v1/stats/overview",
-                    "page of the UI", "/");
+                    "agent list",
+                    "/api/v1/agents?limit=50",
+                    "agent list, worst first",
+                    "/api/v1/agents?limit=50&kind=collector&sort=state",
+                    "facets",
+                    "/api/v1/agents/facets",
+                    "overview",
+                    "/api/v1/stats/overview",
+                    "page of the UI",
+                    "/");
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(30);

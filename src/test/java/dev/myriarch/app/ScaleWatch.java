@@ -20,6 +20,7 @@ final class ScaleWatch {
     private final long begin = System.nanoTime();
     private final Duration limit;
     private final Map<String, Integer> linesRead = new HashMap<>();
+    private final Map<String, Double> marks = new HashMap<>();
     private Duration told = Duration.ZERO;
 
     /**
@@ -35,6 +36,17 @@ final class ScaleWatch {
 
     void say(String line) {
         System.err.printf(Locale.ROOT, "%4d s  %s%n", elapsed().toSeconds(), line);
+    }
+
+    /** Notes how long a part of the current phase took. */
+    void mark(String name, Duration since) {
+        marks.put(name, elapsed().minus(since).toMillis() / 1e3);
+    }
+
+    Map<String, Double> takeMarks() {
+        Map<String, Double> taken = Map.copyOf(marks);
+        marks.clear();
+        return taken;
     }
 
     void until(String what, ScaleFleet fleet, BooleanSupplier condition) {
