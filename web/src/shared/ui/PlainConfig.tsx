@@ -5,7 +5,7 @@ import styles from './PlainConfig.module.css';
 import { ScrollArea } from './ScrollArea';
 import { YamlText } from './YamlText';
 
-/** A configuration as the server has it, byte for byte. */
+/** A configuration as the server shows it, with markers in place of secrets. */
 export function PlainConfig({
   config,
   name,

@@ -48,6 +48,11 @@ public final class SecretRedactor {
         this(Optional.of(hash(key)), described);
     }
 
+    /** For values that a caller chooses: with digits in the markers, they could try candidates. */
+    public SecretRedactor withoutKey() {
+        return new SecretRedactor(Optional.empty(), described);
+    }
+
     /** Where nothing is compared: each secret becomes {@code [REDACTED]}. */
     public static SecretRedactor withoutHashes() {
         return WITHOUT_HASHES;

@@ -59,7 +59,8 @@ final class AgentConfigs {
 
     /**
      * @param rendered the text of a configuration that the server rendered
-     * @param redactor for comparisons: what agents report is without secrets already
+     * @param redactor for what was rendered, as Git may hold secrets; what agents report is without
+     *     secrets already
      */
     AgentConfigs(
             AgentStore agents,
@@ -107,16 +108,17 @@ final class AgentConfigs {
 
     private ConfigDocumentDto document(Known known) {
         AgentStore.StoredConfig stored = stored(known);
-        String body = text(stored.body());
+        String body =
+                known.source() == Source.EFFECTIVE
+                        ? text(stored.body())
+                        : turns.take(() -> redactor.redactConfig(text(stored.body())));
         return new ConfigDocumentDto(
                 known.hash().hex(),
                 stored.contentType(),
                 body,
                 known.at(),
                 known.source().text(),
-                known.source() == Source.EFFECTIVE
-                        ? Optional.of(body.contains(MARKER))
-                        : Optional.empty());
+                Optional.of(body.contains(MARKER)));
     }
 
     private AgentStore.StoredConfig stored(Known known) {

@@ -141,10 +141,11 @@ public final class AgentPreviewHandlers {
         Optional<Fleet> fleet = fleet(snapshot, scope, name, asked, agent);
         AgentContext context =
                 asked.validate().orElse(true) ? agent.context() : unchecked(agent.context());
-        Explanation rendering =
-                turns.take(
-                        isOver -> snapshot.preview(name, fleet, context, overrides(asked), isOver));
-        return ApiResponse.json(bodies.rendering(name, fleet, rendering).toValue());
+        return turns.take(isOver -> {
+            Explanation rendering =
+                    snapshot.preview(name, fleet, context, overrides(asked), isOver);
+            return ApiResponse.json(bodies.rendering(name, fleet, rendering).toValue());
+        });
     }
 
     /** The one that is named, or that the agent belongs to when it uses the blueprint. */

@@ -23,7 +23,7 @@ public final class RenderingBodies {
     private final SecretRedactor redactor;
 
     public RenderingBodies(SecretRedactor redactor) {
-        this.redactor = redactor;
+        this.redactor = redactor.withoutKey();
     }
 
     RenderResponseDto rendering(String blueprint, Optional<Fleet> fleet, Explanation rendering) {
@@ -56,7 +56,8 @@ public final class RenderingBodies {
                                     : Value.emptyMapping(),
                             rendered.sourceTexts(),
                             Optional.of(rendered.hash().hex()),
-                            new String(rendered.body(), StandardCharsets.UTF_8),
+                            redactor.redactConfig(
+                                    new String(rendered.body(), StandardCharsets.UTF_8)),
                             issues(rendered.warnings()));
         };
     }

@@ -8,6 +8,7 @@ import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.PackageReport;
 import dev.myriarch.assignment.AgentExplanation;
+import dev.myriarch.assignment.RenderedConfigStore.RenderedConfig;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
@@ -472,6 +473,24 @@ final class AgentServerTest {
         assertThat(assigned.source()).isEqualTo("assigned");
         assertThat(assigned.hash()).isEqualTo(StoredAgents.RENDERED.hex());
         assertThat(assigned.body()).isEqualTo("receivers: {}\n");
+    }
+
+    @Test
+    void secretsFromGitAreHiddenAndReferencesStay() throws Exception {
+        byte[] body =
+                "exporters: {a: {password: hunter2hunter2, token: '${env:TOKEN}'}}"
+                        .getBytes(StandardCharsets.UTF_8);
+        ConfigHash hash = ConfigHash.of(body);
+        stored.configs.put(
+                new RenderedConfig(hash, body, "edge", "b", "r1", List.of("b")), SampleAgents.NOW);
+        stored.assign(
+                SampleAgents.ID, Optional.of("edge"), Optional.of(hash), Optional.of(hash), "");
+
+        for (String which : List.of("assigned", "desired")) {
+            assertThat(server.get(AGENT + "/desired-config?which=" + which).body())
+                    .contains(hash.hex(), "[REDACTED:", "${env:TOKEN}", "\"redacted\":true")
+                    .doesNotContain("hunter2");
+        }
     }
 
     @Test

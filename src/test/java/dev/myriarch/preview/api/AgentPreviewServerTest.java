@@ -18,11 +18,12 @@ import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.http.ApiFilter;
 import dev.myriarch.json.Json;
 import dev.myriarch.preview.RenderingTurns;
-import dev.myriarch.redaction.SecretRedactor;
 import dev.myriarch.testing.ApiServer;
 import dev.myriarch.testing.LayeredBlueprints;
 import dev.myriarch.testing.Scopes;
 import dev.myriarch.testing.SettableClock;
+import dev.myriarch.testing.TestRedactor;
+import dev.myriarch.testing.TestRepository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,6 +43,7 @@ final class AgentPreviewServerTest {
     private final SettableClock clock = new SettableClock(Instant.EPOCH);
     private Duration pace = Duration.ZERO;
     private Principal caller = new Principal("user:1", "Alice", Rights.everywhere(Role.VIEWER));
+    private Snapshot active = SNAPSHOT;
     private ApiServer server;
 
     @BeforeEach
@@ -49,7 +51,7 @@ final class AgentPreviewServerTest {
         server =
                 ApiServer.start(
                         new AgentPreviewHandlers(
-                                        () -> Optional.of(SNAPSHOT),
+                                        () -> Optional.of(active),
                                         id -> Optional.of(AGENT).filter(a -> a.id().equals(id)),
                                         (revision, agent, attributes) ->
                                                 SupposedAgent.of(
@@ -57,7 +59,7 @@ final class AgentPreviewServerTest {
                                                         agent,
                                                         Optional.empty(),
                                                         attributes),
-                                        new RenderingBodies(SecretRedactor.withoutHashes()),
+                                        new RenderingBodies(TestRedactor.create()),
                                         new RenderingTurns(() -> {
                                             clock.advance(pace);
                                             return clock.instant();
@@ -138,6 +140,22 @@ final class AgentPreviewServerTest {
         assertThat(shown.parameters().entries())
                 .containsEntry("port", Value.of(7000))
                 .containsEntry("apiToken", Value.of("[REDACTED]"));
+    }
+
+    @Test
+    void aSecretInTheConfigurationIsHiddenWithoutDigitsToGuessBy() throws Exception {
+        active =
+                TestRepository.empty()
+                        .blueprint(
+                                "edge",
+                                """
+                                receivers: {nop: {}}
+                                exporters: {otlp: {endpoint: 'a:1', headers: {authorization: hunter2}}}
+                                service: {pipelines: {logs: {receivers: [nop], exporters: [otlp]}}}
+                                """)
+                        .snapshot();
+
+        assertThat(render("edge", "{}").body()).contains("[REDACTED]").doesNotContain("hunter2");
     }
 
     @Test
