@@ -1,5 +1,6 @@
 package dev.myriarch.http;
 
+import dev.myriarch.http.HttpConnection.Worth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -97,8 +98,7 @@ final class Guests {
                         .filter(guest -> guest.getKey().waiting())
                         .map(guest -> new Candidate(guest.getKey()))
                         .toList();
-        // Known clients stay while strangers wait, even strangers too young to be displaced.
-        int least = candidates.stream().mapToInt(Candidate::worth).min().orElse(0);
+        Worth least = firstToGo(candidates);
         List<HttpConnection> leastMissed =
                 candidates.stream()
                         .filter(each -> each.worth == least && each.age >= LEAST_AGE)
@@ -114,8 +114,22 @@ final class Guests {
         return leastMissed.size();
     }
 
+    /**
+     * Known clients stay while strangers wait, even strangers too young to be displaced. But every
+     * newcomer is such a stranger for a moment, so a few of them do not shield more idle ones.
+     */
+    private static Worth firstToGo(List<Candidate> candidates) {
+        List<Candidate> strangers =
+                candidates.stream().filter(each -> each.worth == Worth.STRANGER).toList();
+        long idle = candidates.stream().filter(each -> each.worth == Worth.IDLE).count();
+        if (idle > strangers.size() && strangers.stream().allMatch(each -> each.age < LEAST_AGE)) {
+            return Worth.IDLE;
+        }
+        return strangers.isEmpty() ? Worth.SERVED : Worth.STRANGER;
+    }
+
     /** As it was when it was looked at: what changes cannot be sorted. */
-    private record Candidate(HttpConnection connection, int worth, long age) {
+    private record Candidate(HttpConnection connection, Worth worth, long age) {
         Candidate(HttpConnection connection) {
             this(connection, connection.worth(), System.nanoTime() - connection.since());
         }

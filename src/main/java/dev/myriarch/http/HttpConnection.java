@@ -93,12 +93,18 @@ final class HttpConnection implements ByteSource {
         known = true;
     }
 
-    /** How much it would be missed: least when the peer is anonymous, most when it is served. */
-    int worth() {
+    /** How much a connection would be missed, the least first. */
+    enum Worth {
+        STRANGER,
+        IDLE,
+        SERVED
+    }
+
+    Worth worth() {
         if (!known) {
-            return 0;
+            return Worth.STRANGER;
         }
-        return idle ? 1 : 2;
+        return idle ? Worth.IDLE : Worth.SERVED;
     }
 
     boolean upgraded() {

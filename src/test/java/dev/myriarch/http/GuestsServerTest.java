@@ -70,6 +70,38 @@ class GuestsServerTest {
     }
 
     @Test
+    void aFewYoungStrangersDoNotShieldIdleConnections() throws IOException {
+        try (TestServer server = TestServer.start(LIMITS, GuestsServerTest::answer)) {
+            List<RawClient> all = new ArrayList<>();
+            for (int i = 0; i < 10; i++) {
+                all.add(client(server, "127.0.0.8"));
+                assertThat(ask(all.getLast(), i < 7 ? "/known" : "/")).isEqualTo(204);
+            }
+
+            Await.until("a newcomer gets in", WAIT, () -> getsInBeside(all.subList(7, 10), server));
+
+            assertThat(server.http().stats().displaced()).isPositive();
+            for (RawClient client : all) {
+                client.close();
+            }
+        }
+    }
+
+    /** A request makes each of the strangers young again. */
+    private static boolean getsInBeside(List<RawClient> strangers, TestServer server) {
+        try {
+            for (RawClient stranger : strangers) {
+                assertThat(ask(stranger, "/")).isEqualTo(204);
+            }
+            try (RawClient newcomer = client(server, "127.0.0.8")) {
+                return ask(newcomer, "/") == 204;
+            }
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    @Test
     void silentStrangersMakeRoomBeforeWhoeverIsKnown() throws IOException {
         try (TestServer server = TestServer.start(LIMITS, GuestsServerTest::answer);
                 RawClient known = client(server, "127.0.0.7")) {
