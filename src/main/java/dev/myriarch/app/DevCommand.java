@@ -155,6 +155,7 @@ final class DevCommand implements Callable<Integer> {
         PrintWriter out = java.util.Objects.requireNonNull(spec).commandLine().getOut();
         DevCredentials credentials = server.credentials();
         out.println("url: " + server.url());
+        server.metricsAddress().ifPresent(address -> out.println("metrics on: " + address));
         out.println("username: " + credentials.username());
         out.println("password: " + credentials.password().reveal());
         out.println("api token: " + credentials.apiToken().reveal());

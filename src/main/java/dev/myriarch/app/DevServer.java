@@ -47,11 +47,17 @@ final class DevServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger(DevServer.class.getName());
 
     private final DevCredentials credentials;
+    private final Optional<String> metricsAddress;
 
-    private DevServer(Components components, URI url, DevCredentials credentials) {
+    private DevServer(
+            Components components,
+            URI url,
+            DevCredentials credentials,
+            Optional<String> metricsAddress) {
         this.components = components;
         this.url = url;
         this.credentials = credentials;
+        this.metricsAddress = metricsAddress;
     }
 
     /**
@@ -84,6 +90,10 @@ final class DevServer implements AutoCloseable {
         Optional<TlsIdentity> tls = Listeners.identity(resolver, clock);
         ThreadHttpServer listener = Listeners.bind(options.listen(), resolver, tls, "--listen");
         components.add("bound listener", () -> listener.stop(0));
+        MetricRegistry metrics = new MetricRegistry();
+        HttpMetrics requests = new HttpMetrics(metrics);
+        Optional<ThreadHttpServer> metricsListener =
+                Listeners.bindMetrics(options.config(), resolver, metrics, requests, components);
         DevCredentials generated = DevCredentials.in(options.state());
         DevCredentials credentials = credentials(generated, options.config(), resolver);
         PooledDatabase database =
@@ -92,7 +102,6 @@ final class DevServer implements AutoCloseable {
         ServerSettings settings =
                 resolver.resolve(
                         url, generated.password(), Optional.of(names(options.config(), url)));
-        MetricRegistry metrics = new MetricRegistry();
         Outbound outbound = new Outbound(settings.outbound());
         RepositorySource repository = repository(options, resolver, outbound, clock, components);
         Core core =
@@ -101,7 +110,7 @@ final class DevServer implements AutoCloseable {
                         new Core.Ground(
                                 clock,
                                 metrics,
-                                new HttpMetrics(metrics),
+                                requests,
                                 database,
                                 Cluster.ofOne(metrics, components),
                                 outbound),
@@ -112,9 +121,10 @@ final class DevServer implements AutoCloseable {
         // A Git server may be away, so the first look at it is the one of the job.
         options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
         new Server(settings, core, components).start(listener);
+        metricsListener.ifPresent(ThreadHttpServer::start);
         DevFleet.start(options, url, credentials, core)
                 .ifPresent(fleet -> components.add("simulated agents", fleet));
-        return new DevServer(components, url, credentials);
+        return new DevServer(components, url, credentials, metricsListener.map(Listeners::text));
     }
 
     private static RepositorySource repository(
@@ -146,6 +156,11 @@ final class DevServer implements AutoCloseable {
 
     URI url() {
         return url;
+    }
+
+    /** Empty when the metrics have no listener of their own. */
+    Optional<String> metricsAddress() {
+        return metricsAddress;
     }
 
     DevCredentials credentials() {

@@ -1,10 +1,13 @@
 package dev.myriarch.app;
 
+import dev.myriarch.config.Config;
 import dev.myriarch.config.ListenAddress;
 import dev.myriarch.http.ClientAuthorities;
+import dev.myriarch.http.HttpMetrics;
 import dev.myriarch.http.ThreadHttpServer;
 import dev.myriarch.http.TlsFileException;
 import dev.myriarch.http.TlsIdentity;
+import dev.myriarch.metrics.MetricRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -77,6 +80,25 @@ final class Listeners {
                     "%s: the host name %s is unknown".formatted(setting, address.host()));
         }
         return bind(socket, resolver, tls, setting);
+    }
+
+    /** Empty when the metrics are off, or on the main listener. The caller starts it. */
+    static Optional<ThreadHttpServer> bindMetrics(
+            Config config,
+            SettingsResolver resolver,
+            MetricRegistry metrics,
+            HttpMetrics requests,
+            Components components) {
+        return config.server()
+                .metricsListenAddr()
+                .filter(_ -> config.telemetry().metrics())
+                .map(address -> {
+                    ThreadHttpServer listener =
+                            bind(address, resolver, Optional.empty(), "server.metricsListenAddr");
+                    components.add("metrics listener", () -> listener.stop(0));
+                    Endpoints.mountMetrics(listener, metrics, requests);
+                    return listener;
+                });
     }
 
     /** Where a bound listener is, with the port that the system chose for 0. */

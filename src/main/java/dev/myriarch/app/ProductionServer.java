@@ -80,7 +80,7 @@ final class ProductionServer implements AutoCloseable {
         MetricRegistry metrics = new MetricRegistry();
         HttpMetrics requests = new HttpMetrics(metrics);
         Optional<ThreadHttpServer> metricsListener =
-                bindMetrics(config, resolver, new Scraped(metrics, requests), components);
+                Listeners.bindMetrics(config, resolver, metrics, requests, components);
         PooledDatabase database =
                 database(config, resolver.pool(settings.replica()), components, clock);
         DatabaseClock time = new DatabaseClock(database);
@@ -122,29 +122,6 @@ final class ProductionServer implements AutoCloseable {
                 Listeners.bind(config.server().listenAddr(), resolver, tls, "server.listenAddr");
         components.add("bound listener", () -> listener.stop(0));
         return listener;
-    }
-
-    /** What the listener of the metrics shows, its own requests among it. */
-    private record Scraped(MetricRegistry metrics, HttpMetrics requests) {}
-
-    private static Optional<ThreadHttpServer> bindMetrics(
-            Config config, SettingsResolver resolver, Scraped scraped, Components components) {
-        if (!config.telemetry().metrics()) {
-            return Optional.empty();
-        }
-        return config.server()
-                .metricsListenAddr()
-                .map(address -> {
-                    ThreadHttpServer listener =
-                            Listeners.bind(
-                                    address,
-                                    resolver,
-                                    Optional.empty(),
-                                    "server.metricsListenAddr");
-                    components.add("metrics listener", () -> listener.stop(0));
-                    Endpoints.mountMetrics(listener, scraped.metrics(), scraped.requests());
-                    return listener;
-                });
     }
 
     private static PooledDatabase database(
