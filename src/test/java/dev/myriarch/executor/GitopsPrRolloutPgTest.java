@@ -34,6 +34,8 @@ class GitopsPrRolloutPgTest {
     private final VersionLab lab =
             new VersionLab(forge, List.of("github.example.com", "gitlab.example.com"));
 
+    private String policy = "{failureThreshold: {maxFailed: 5}}";
+
     @AfterEach
     void close() {
         lab.close();
@@ -103,6 +105,7 @@ class GitopsPrRolloutPgTest {
                 Duration.ofSeconds(30),
                 () -> forge.branches().equals(List.of("main")));
         assertThat(forge.requests()).extracting(Request::state).containsExactly("closed");
+        assertThat(forge.calls()).anyMatch(call -> call.matches("POST .*/1/(comments|notes)"));
         Await.until(
                 "it is recorded",
                 Duration.ofSeconds(30),
@@ -158,6 +161,34 @@ class GitopsPrRolloutPgTest {
         assertThat(lab.rollouts().events(lab.newest().orElseThrow().id(), Long.MAX_VALUE, 100))
                 .filteredOn(each -> each.event().type().equals("merge_awaited"))
                 .hasSize(2);
+    }
+
+    @Test
+    void eachWaveHasItsRequestAndOneRollbackUndoesAll() {
+        policy =
+                "{waves: [{name: first, percent: 50}, {name: rest, percent: 100}], healthWait: 1m}";
+        start("github", 2);
+        for (int number = 1; number <= 2; number++) {
+            awaitEvent("pull/" + number);
+            forge.end(number, "merged");
+            later();
+            lab.await(
+                    "the start",
+                    _ -> lab.states().stream().anyMatch(each -> each.endsWith("in_progress")));
+            int host = lab.states().contains("host-1 in_progress") ? 1 : 2;
+            lab.report(host, "0.149.1");
+            lab.await("the health wait", _ -> lab.states().contains("host-" + host + " verifying"));
+            lab.clock().advance(Duration.ofMinutes(number == 1 ? 2 : 0));
+        }
+
+        Request back = rollBack();
+
+        assertThat(forge.requests())
+                .extracting(each -> each.branch().replaceFirst(".*/", ""))
+                .containsExactly("wave-0", "wave-1", "wave-1-rollback");
+        assertThat(List.of(file(1), file(2)))
+                .extracting(each -> forge.file(back.branch(), each))
+                .containsOnly(VALUES.formatted("0.149.0"));
     }
 
     @Test
@@ -507,7 +538,7 @@ class GitopsPrRolloutPgTest {
                 "r1",
                 "0.149.1",
                 "{executor: gitops-pr, executorRef: e}",
-                "{failureThreshold: {maxFailed: 5}}",
+                policy,
                 """
                 type: gitops-pr
                 gitopsPr:
