@@ -6,15 +6,15 @@ info:
     REST API of myriarchd. Errors are problem documents (RFC 9457). Times are RFC 3339 in UTC
     with milliseconds, hashes lower-case hex, durations Go syntax. The routing table, the
     permission of each route (`x-permission`), the largest request body (`x-max-body`, in bytes),
-    the records of the server and the types of the web UI are generated from this file.
+    the server's records and the web UI's types are generated from this file.
 
-    An answer with an `ETag` is not made again for who sends it as `If-None-Match`: 304. Lists that
-    grow while one reads take `after`, the id of the last entry that one has. An operation that is
-    `deprecated` answers with the header `Deprecation` (RFC 9745) and stays for a year at least.
+    Send a response's `ETag` as `If-None-Match` to get 304 if nothing changed. Lists that can grow
+    while you page through them take `after`, the ID of the last entry you have. A `deprecated`
+    operation returns the `Deprecation` header (RFC 9745) and remains for at least a year.
 
-    Callers can be limited to fleets. For them, operations with `x-fleet-scoped` tell and change
-    nothing of other fleets, as if those were not there; all others answer 403, but those that only
-    read are open to callers that may see all fleets.
+    Callers can be limited to fleets. For them, operations marked `x-fleet-scoped` behave as if other
+    fleets did not exist. All other operations return 403, except that read-only ones are open to
+    callers who can see all fleets.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -29,10 +29,10 @@ paths:
       operationId: getAuthConfig
       x-permission: public
       tags: [auth]
-      summary: Ways to sign in
+      summary: List sign-in methods
       responses:
         "200":
-          description: The ways that this server offers
+          description: The methods that this server offers
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AuthConfigInfo"}
@@ -44,28 +44,28 @@ paths:
       tags: [auth]
       summary: Go to the identity provider to sign in
       description: |
-        For browsers. Answers not_found where no identity provider is configured; one that cannot be
-        reached leads back to the sign-in page.
+        For browsers. Returns not_found if no identity provider is configured, and redirects to the sign-in
+        page if the provider is unreachable.
       parameters:
         - name: redirect
           in: query
-          description: Where to go afterwards, a path on this server; anything else leads to the overview
+          description: Path on this server to redirect to afterwards; any other value goes to the overview
           schema: {type: string, maxLength: 1000}
         - name: anew
           in: query
-          description: true lets the provider ask who it is, even if it knows somebody already
+          description: If true, the provider prompts even when the user is already signed in there
           schema: {type: boolean}
       responses:
-        "302": {description: To the provider}
+        "302": {description: Redirect to the provider}
         default: {$ref: "#/components/responses/Problem"}
   /auth/callback:
     get:
       operationId: oidcCallback
       x-permission: public
       tags: [auth]
-      summary: Come back from the identity provider
+      summary: Handle the identity provider's callback
       description: |
-        Leads to where the browser wanted to go, or to the sign-in page with `error=access_denied` or
+        Redirects to the requested page, or to the sign-in page with `error=access_denied` or
         `error=oidc_error`. The provider may add parameters that are not listed here.
       parameters:
         - name: code
@@ -76,14 +76,14 @@ paths:
           schema: {type: string, maxLength: 200}
         - name: iss
           in: query
-          description: The provider that answers
+          description: The responding provider
           schema: {type: string, maxLength: 1000}
         - name: error
           in: query
-          description: Why the provider did not sign anybody in
+          description: Why sign-in failed at the provider
           schema: {type: string, maxLength: 200}
       responses:
-        "302": {description: Into the application}
+        "302": {description: Redirect to the application}
         default: {$ref: "#/components/responses/Problem"}
   /auth/dev-login:
     post:
@@ -91,8 +91,8 @@ paths:
       x-permission: public
       x-max-body: 8192
       tags: [auth]
-      summary: Sign in with an account for development
-      description: Answers not_found in production, where there are no such accounts.
+      summary: Sign in with a development account
+      description: Returns not_found in production, where there are no such accounts.
       requestBody:
         required: true
         content:
@@ -111,10 +111,10 @@ paths:
       x-permission: public
       x-max-body: 8192
       tags: [auth]
-      summary: Sign in as the administrator of the settings
+      summary: Sign in as the bootstrap administrator
       description: |
-        With username and password, or with the token alone, which lets somebody in once. Answers
-        not_found where the settings do not offer the way that was tried.
+        Takes a username and password, or the one-time token. Returns not_found if that method is not
+        configured.
       requestBody:
         required: true
         content:
@@ -133,7 +133,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [auth]
-      summary: Let a program on one's own machine sign in
+      summary: Authorize a local program to sign in
       description: For browsers. The code works once, within two minutes.
       requestBody:
         required: true
@@ -142,7 +142,7 @@ paths:
             schema: {$ref: "#/components/schemas/ProgramCodeRequest"}
       responses:
         "200":
-          description: The code, which the browser takes to the program
+          description: The code, which the browser passes to the program
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ProgramCode"}
@@ -153,7 +153,7 @@ paths:
       x-permission: public
       x-max-body: 1024
       tags: [auth]
-      summary: Sign in a program with the code that the browser brought
+      summary: Exchange the browser's code for a session
       requestBody:
         required: true
         content:
@@ -161,7 +161,7 @@ paths:
             schema: {$ref: "#/components/schemas/ProgramLoginRequest"}
       responses:
         "200":
-          description: A session of the person who agreed
+          description: A session for the person who authorized it
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ProgramSession"}
@@ -172,14 +172,14 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [auth]
-      summary: End the session
+      summary: Sign out
       responses:
         "204":
           description: Signed out
           headers:
             Location:
               description: >-
-                Where the browser signs out at the identity provider too, if that offers it
+                The identity provider's sign-out URL, if it has one
               schema: {type: string}
         default: {$ref: "#/components/responses/Problem"}
   /auth/me:
@@ -188,7 +188,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [auth]
-      summary: Who I am
+      summary: Get the current user
       responses:
         "200":
           description: The caller
@@ -201,7 +201,7 @@ paths:
       operationId: listUsers
       x-permission: users:manage
       tags: [users]
-      summary: People who signed in once, disabled ones last
+      summary: List people who have signed in, disabled ones last
       responses:
         "200":
           description: Up to 1000 people
@@ -214,9 +214,9 @@ paths:
       operationId: updateUser
       x-permission: users:manage
       tags: [users]
-      summary: Give a person another role, or keep a person out
+      summary: Change a person's role, or disable them
       description: |
-        Takes effect on every replica at once. A disabled person loses all sessions. Answers
+        Takes effect on every replica immediately. A disabled person loses all sessions. Returns
         precondition_failed when no administrator would be left who can sign in.
       parameters:
         - {$ref: "#/components/parameters/userId"}
@@ -227,7 +227,7 @@ paths:
             schema: {$ref: "#/components/schemas/UserChange"}
       responses:
         "200":
-          description: The person as changed
+          description: The updated person
           content:
             application/json:
               schema: {$ref: "#/components/schemas/User"}
@@ -241,7 +241,7 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/userId"}
       responses:
-        "204": {description: No session is left}
+        "204": {description: All sessions were ended}
         default: {$ref: "#/components/responses/Problem"}
   /sessions:
     get:
@@ -249,11 +249,11 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [users]
-      summary: Who is signed in from where
-      description: All sessions for those who may manage people, else the caller's own.
+      summary: List sessions
+      description: All sessions if the caller can manage people, otherwise only the caller's own.
       responses:
         "200":
-          description: Up to 1000 sessions, the one used last first
+          description: Up to 1000 sessions, most recently used first
           content:
             application/json:
               schema: {$ref: "#/components/schemas/SessionList"}
@@ -265,7 +265,7 @@ paths:
       x-fleet-scoped: true
       tags: [users]
       summary: Sign a browser out
-      description: One's own, or that of anybody for those who may manage people.
+      description: Callers can end their own sessions, or anyone's if they can manage people.
       parameters:
         - name: id
           in: path
@@ -280,7 +280,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [system]
-      summary: Version, endpoints and replicas
+      summary: Get version, endpoints and replicas
       responses:
         "200":
           description: The server
@@ -293,11 +293,10 @@ paths:
       operationId: setReadOnly
       x-permission: system:read_only
       tags: [system]
-      summary: Stop every change of agents, or allow changes again
+      summary: Stop or resume all agent changes
       description: |
-        While changes are stopped, no agent is offered a configuration or a package or is restarted,
-        and no rollout moves; agents stay connected and everything can be read. What was held back
-        follows when changes are allowed again.
+        While changes are stopped, no configurations, packages or restarts are sent and no rollout advances.
+        Agents stay connected and reads still work. Held changes are sent once changes are allowed again.
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody:
@@ -307,7 +306,7 @@ paths:
             schema: {$ref: "#/components/schemas/ReadOnlyRequest"}
       responses:
         "200":
-          description: The switch afterwards
+          description: The new state
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ReadOnly"}
@@ -318,11 +317,11 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [system]
-      summary: Filters of lists that the caller saved, and those that others share, by name
+      summary: List the caller's saved filters and shared ones, by name
       parameters:
         - name: page
           in: query
-          description: Only those of this list
+          description: Only filters for this list
           schema: {type: string, enum: [agents, audit, rollouts]}
       responses:
         "200":
@@ -337,10 +336,10 @@ paths:
       x-fleet-scoped: true
       x-max-body: 16384
       tags: [system]
-      summary: Save the filter of a list under a name
+      summary: Save a filter
       description: |
-        Answers conflict when the caller has one of this name, and forbidden when somebody shares one
-        who may not operate agents.
+        Returns conflict if the caller already has a filter with this name, and forbidden if the caller
+        shares it without permission to operate agents.
       requestBody:
         required: true
         content:
@@ -359,14 +358,14 @@ paths:
       x-permission: saved_filters:write
       x-fleet-scoped: true
       tags: [system]
-      summary: Delete a filter of one's own; who may share filters deletes shared ones, too
+      summary: Delete your own filter, or a shared one if you can share filters
       parameters:
         - name: id
           in: path
           required: true
           schema: {type: string, format: uuid}
       responses:
-        "204": {description: It is gone}
+        "204": {description: Deleted}
         default: {$ref: "#/components/responses/Problem"}
   /stats/overview:
     get:
@@ -374,7 +373,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: Counts for the overview
+      summary: Get counts for the overview
       responses:
         "200":
           description: Counts
@@ -388,7 +387,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: Agents, filtered, sorted and paged
+      summary: List agents
       parameters:
         - {$ref: "#/components/parameters/q"}
         - {$ref: "#/components/parameters/status"}
@@ -434,7 +433,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: Counts per filter value
+      summary: Count agents per filter value
       parameters:
         - {$ref: "#/components/parameters/q"}
         - {$ref: "#/components/parameters/status"}
@@ -454,7 +453,7 @@ paths:
         - {$ref: "#/components/parameters/attr"}
       responses:
         "200":
-          description: Counts; each dimension ignores the filter on itself
+          description: Counts; each dimension ignores its own filter
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AgentFacets"}
@@ -465,7 +464,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: Every agent in one word, for a picture of all
+      summary: Get each agent's state in compact form
       parameters:
         - {$ref: "#/components/parameters/q"}
         - {$ref: "#/components/parameters/status"}
@@ -485,7 +484,7 @@ paths:
         - {$ref: "#/components/parameters/attr"}
       responses:
         "200":
-          description: The 2,000 worst agents, those of a fleet together
+          description: The 2,000 worst agents, grouped by fleet
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AgentHeatmap"}
@@ -496,7 +495,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: One agent
+      summary: Get an agent
       parameters:
         - {$ref: "#/components/parameters/agentId"}
       responses:
@@ -511,14 +510,14 @@ paths:
       x-permission: agents:delete
       x-fleet-scoped: true
       tags: [agents]
-      summary: Forget an agent that is offline, with its history
+      summary: Delete an offline agent and its history
       description: |
-        For a host that does not come back; one that does is a new agent. Answers precondition_failed
-        while the agent is connected. What it was offered in rollouts stays in their history.
+        For decommissioned hosts; if the host reconnects, it registers as a new agent. Returns
+        precondition_failed while the agent is connected. Rollout history is kept.
       parameters:
         - {$ref: "#/components/parameters/agentId"}
       responses:
-        "204": {description: It is gone}
+        "204": {description: Deleted}
         default: {$ref: "#/components/responses/Problem"}
   /agents/{id}/events:
     get:
@@ -526,7 +525,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: What happened to the agent, newest first
+      summary: List an agent's events, newest first
       parameters:
         - {$ref: "#/components/parameters/agentId"}
         - name: limit
@@ -534,7 +533,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 500, default: 100}
         - name: before
           in: query
-          description: Only events that follow the one with this id; 0 for the newest
+          description: Only events listed after this ID; 0 starts with the latest
           schema: {type: integer, format: int64, minimum: 0, default: 0}
       responses:
         "200":
@@ -549,7 +548,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: The configuration that the agent reports, without its secrets
+      summary: Get an agent's effective configuration, with secrets redacted
       parameters:
         - {$ref: "#/components/parameters/agentId"}
       responses:
@@ -565,7 +564,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: The configuration that the agent is offered, or the one that Git declares for it
+      summary: Get an agent's offered configuration, or the one that Git declares for it
       parameters:
         - {$ref: "#/components/parameters/agentId"}
         - name: which
@@ -584,8 +583,8 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: What differs between two configurations of the agent
-      description: Both are written in the same form, and without their secrets.
+      summary: Compare two of an agent's configurations
+      description: Both are normalized, with secrets redacted.
       parameters:
         - {$ref: "#/components/parameters/agentId"}
         - name: from
@@ -607,7 +606,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: What is built into the collector of the agent
+      summary: List the components built into an agent's collector
       parameters:
         - {$ref: "#/components/parameters/agentId"}
       responses:
@@ -623,12 +622,12 @@ paths:
       x-permission: agents:operate
       x-fleet-scoped: true
       tags: [agents]
-      summary: Restart the collector of the agent
+      summary: Restart an agent's collector
       description: |
-        The command is sent by the replica that holds the connection, and to an agent that polls
-        with its next poll; it expires after five minutes. What came of it is an event of the
-        agent. Refused with precondition_failed for an agent that is offline, does not accept the
-        command, or is an OpAMP Bridge, and while an administrator has stopped all changes.
+        The replica that holds the connection sends the command; polling agents get it on their next poll.
+        It expires after five minutes, and the outcome is recorded as an agent event. Returns
+        precondition_failed if the agent is offline, does not support restarts or is an OpAMP Bridge, or if
+        an administrator has stopped all changes.
       parameters:
         - {$ref: "#/components/parameters/agentId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -647,8 +646,8 @@ paths:
       tags: [agents]
       summary: Ask the agent for its full state
       description: |
-        Takes the mark of a failed configuration away, so that it is offered again. An agent that is
-        offline is asked when it comes back.
+        Clears a failed configuration status, so that it is offered again. An offline agent is asked when it
+        reconnects.
       parameters:
         - {$ref: "#/components/parameters/agentId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -665,9 +664,9 @@ paths:
       x-permission: enrollment:manage
       x-fleet-scoped: true
       tags: [agents]
-      summary: Let the agent come with another credential
+      summary: Let an agent connect with a different credential
       description: |
-        An agent is bound to the credential of its first registration. After this it is bound to the
+        An agent is bound to the credential it first registered with. After this call it is bound to the
         next one that presents its instance UID.
       parameters:
         - {$ref: "#/components/parameters/agentId"}
@@ -685,10 +684,10 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [agents]
-      summary: Why the agent gets the configuration that it gets, value by value
+      summary: Explain where each value in an agent's configuration comes from
       description: >-
-        What the active revision renders for the agent now; nothing is stored. Values that are
-        secrets, or look like one, are [REDACTED].
+        What the active revision renders for the agent now; nothing is stored. Secrets and values that look
+        like secrets are [REDACTED].
       parameters:
         - {$ref: "#/components/parameters/agentId"}
         - name: path
@@ -708,7 +707,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [fleets]
-      summary: All fleets, by name
+      summary: List fleets by name
       responses:
         "200":
           description: Fleets
@@ -723,7 +722,7 @@ paths:
       x-fleet-scoped: true
       x-max-body: 65536
       tags: [fleets]
-      summary: Which fleet takes an agent, and why the others do not
+      summary: Show which fleet matches an agent, and why the others don't
       requestBody:
         required: true
         content:
@@ -731,7 +730,7 @@ paths:
             schema: {$ref: "#/components/schemas/MatchFleetsRequest"}
       responses:
         "200":
-          description: What becomes of each fleet
+          description: The result for each fleet
           content:
             application/json:
               schema: {$ref: "#/components/schemas/MatchFleetsResponse"}
@@ -742,7 +741,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [fleets]
-      summary: One fleet
+      summary: Get a fleet
       parameters:
         - name: name
           in: path
@@ -761,15 +760,14 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [fleets]
-      summary: The target version of a fleet, and what could be chosen instead
+      summary: Get a fleet's target version and the alternatives
       description: |
-        Answers for every fleet, also where Git does not let anybody choose; notAllowedCode says why
-        then.
+        Works for every fleet. If Git doesn't allow choosing a version, notAllowedCode says why.
       parameters:
         - {$ref: "#/components/parameters/fleetName"}
       responses:
         "200":
-          description: The target and the versions, the newest first
+          description: The target and the versions, newest first
           content:
             application/json:
               schema: {$ref: "#/components/schemas/FleetVersionOptions"}
@@ -781,13 +779,12 @@ paths:
       x-fleet-scoped: true
       x-max-body: 8192
       tags: [fleets]
-      summary: Choose the collector version of a fleet, inside the frame that Git sets
+      summary: Choose a fleet's collector version, within the limits set in Git
       description: |
-        The answer waits up to ten seconds for the leader to plan the fleet. What is refused:
-        bad_request for a text that is no version, precondition_failed while nothing can be chosen,
-        conflict when the target is not any more what the request expects, and validation_failed with
-        the issues reason_required, version_not_allowed, prerelease_not_allowed, unknown_version and
-        downgrade_not_allowed. All of that is in the audit log.
+        Waits up to ten seconds for the leader to plan the fleet. Errors: bad_request for an invalid
+        version, precondition_failed while nothing can be chosen, conflict when the target is no longer what
+        the request expects, and validation_failed with the issues reason_required, version_not_allowed,
+        prerelease_not_allowed, unknown_version and downgrade_not_allowed. All of these are audited.
       parameters:
         - {$ref: "#/components/parameters/fleetName"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -798,7 +795,7 @@ paths:
             schema: {$ref: "#/components/schemas/SelectFleetVersionRequest"}
       responses:
         "200":
-          description: The target afterwards
+          description: The new target
           content:
             application/json:
               schema: {$ref: "#/components/schemas/SelectFleetVersionResponse"}
@@ -810,7 +807,7 @@ paths:
       x-fleet-scoped: true
       x-max-body: 8192
       tags: [fleets]
-      summary: Take the chosen version back, so that the target in Git applies again
+      summary: Clear the chosen version, so that the target in Git applies again
       parameters:
         - {$ref: "#/components/parameters/fleetName"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -820,7 +817,7 @@ paths:
             schema: {$ref: "#/components/schemas/ClearVersionRequest"}
       responses:
         "200":
-          description: The target afterwards
+          description: The new target
           content:
             application/json:
               schema: {$ref: "#/components/schemas/FleetVersionTarget"}
@@ -830,10 +827,10 @@ paths:
       operationId: listApiTokens
       x-permission: tokens:manage
       tags: [auth]
-      summary: API tokens, those that are not revoked first, then the newest
+      summary: List API tokens, newest first and revoked ones last
       responses:
         "200":
-          description: Up to 1000 tokens, without their texts
+          description: Up to 1000 tokens, without their secrets
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ApiTokenList"}
@@ -842,10 +839,10 @@ paths:
       operationId: createApiToken
       x-permission: tokens:manage
       tags: [auth]
-      summary: Make a token with which programs call this interface
+      summary: Create an API token
       description: >-
-        It ends after auth.apiTokenMaxTtl at the latest. A token that is made with another one ends
-        with it, and never may do more than its maker.
+        It expires after auth.apiTokenMaxTtl at the latest. A token created with another token expires with
+        it and never has more permissions than its creator.
       requestBody:
         required: true
         content:
@@ -853,7 +850,7 @@ paths:
             schema: {$ref: "#/components/schemas/ApiTokenRequest"}
       responses:
         "201":
-          description: The token; its text is shown this one time only
+          description: The token; its secret is shown only once
           content:
             application/json:
               schema: {$ref: "#/components/schemas/CreatedApiToken"}
@@ -863,24 +860,24 @@ paths:
       operationId: revokeApiToken
       x-permission: tokens:manage
       tags: [auth]
-      summary: Revoke a token and those that were made with it, on every replica at once
+      summary: Revoke a token and all tokens created with it, effective immediately
       parameters:
         - name: id
           in: path
           required: true
           schema: {type: string, format: uuid}
       responses:
-        "204": {description: It is revoked}
+        "204": {description: Revoked}
         default: {$ref: "#/components/responses/Problem"}
   /enrollment-tokens:
     get:
       operationId: listEnrollmentTokens
       x-permission: enrollment:manage
       tags: [enrollment]
-      summary: Tokens of agents, valid ones first, then the newest
+      summary: List enrollment tokens, valid ones first, then newest first
       responses:
         "200":
-          description: Up to 1000 tokens, without their texts
+          description: Up to 1000 tokens, without their secrets
           content:
             application/json:
               schema: {$ref: "#/components/schemas/EnrollmentTokenList"}
@@ -889,7 +886,7 @@ paths:
       operationId: createEnrollmentToken
       x-permission: enrollment:manage
       tags: [enrollment]
-      summary: Make a token with which agents connect
+      summary: Create an enrollment token
       requestBody:
         required: true
         content:
@@ -897,7 +894,7 @@ paths:
             schema: {$ref: "#/components/schemas/EnrollmentTokenRequest"}
       responses:
         "201":
-          description: The token; its text is shown this one time only
+          description: The token; its secret is shown only once
           content:
             application/json:
               schema: {$ref: "#/components/schemas/CreatedEnrollmentToken"}
@@ -907,14 +904,14 @@ paths:
       operationId: revokeEnrollmentToken
       x-permission: enrollment:manage
       tags: [enrollment]
-      summary: Revoke a token and end the connections of its agents
+      summary: Revoke a token and disconnect its agents
       parameters:
         - name: id
           in: path
           required: true
           schema: {type: string, format: uuid}
       responses:
-        "204": {description: It is revoked}
+        "204": {description: Revoked}
         default: {$ref: "#/components/responses/Problem"}
   /artifacts:
     get:
@@ -922,7 +919,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [artifacts]
-      summary: What the server fetched for its hosts, or tries to, the newest versions first
+      summary: List fetched and pending artifacts, latest versions first
       parameters:
         - name: distribution
           in: query
@@ -949,8 +946,8 @@ paths:
       tags: [artifacts]
       summary: Fetch a version now, before hosts need it
       description: >-
-        Without platforms those of artifacts.prefetchPlatforms and of the fleets that are updated by
-        their updaters. One that failed within the last minute is not tried again yet.
+        Platforms default to artifacts.prefetchPlatforms plus those of fleets that use updaters. An artifact
+        that failed within the last minute is not retried yet.
       requestBody:
         required: true
         content:
@@ -958,7 +955,7 @@ paths:
             schema: {$ref: "#/components/schemas/PrefetchRequest"}
       responses:
         "202":
-          description: The artifacts as they are now
+          description: The current state of the artifacts
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ArtifactList"}
@@ -968,11 +965,11 @@ paths:
       operationId: listRelays
       x-permission: read
       tags: [artifacts]
-      summary: Hosts that give packages to the others of their site, and what that spares
+      summary: List relays and the bandwidth they save
       parameters:
         - name: fleet
           in: query
-          description: Only those of sites where this fleet has collectors
+          description: Only relays at sites where this fleet has collectors
           schema: {type: string, maxLength: 253}
       responses:
         "200":
@@ -987,7 +984,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [artifacts]
-      summary: One artifact
+      summary: Get an artifact
       parameters:
         - {$ref: "#/components/parameters/artifactId"}
       responses:
@@ -1001,22 +998,22 @@ paths:
       operationId: deleteArtifact
       x-permission: artifacts:manage
       tags: [artifacts]
-      summary: Forget an artifact and the content that it has to have
-      description: One that an updater is offered stays, and the answer is conflict.
+      summary: Delete an artifact and its pinned checksum
+      description: Returns conflict while the artifact is offered to an updater.
       parameters:
         - {$ref: "#/components/parameters/artifactId"}
       responses:
-        "204": {description: It is gone}
+        "204": {description: Deleted}
         default: {$ref: "#/components/responses/Problem"}
   /artifacts/{id}/content/{filename}:
     get:
       operationId: downloadArtifact
       x-permission: custom
       tags: [artifacts]
-      summary: The file of an artifact, for the updater that is offered it
+      summary: Download an artifact that was offered to an updater
       description: >-
-        Takes the download token of the offer as a bearer token. Ranges are served. When this replica
-        does not have the file yet, the answer is unavailable with Retry-After.
+        Takes the offer's download token as a bearer token. Supports range requests. Returns unavailable
+        with Retry-After if this replica doesn't have the file yet.
       parameters:
         - {$ref: "#/components/parameters/artifactId"}
         - name: filename
@@ -1030,7 +1027,7 @@ paths:
             application/octet-stream:
               schema: {type: string, format: binary}
         "206":
-          description: A part of it
+          description: The requested range
           content:
             application/octet-stream:
               schema: {type: string, format: binary}
@@ -1041,11 +1038,11 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [gitops]
-      summary: Which revision rules, and what is wrong with a newer one
+      summary: Get the active revision and any issues in a newer one
       parameters:
         - name: severity
           in: query
-          description: Issues of at least this weight
+          description: Minimum issue severity
           schema: {type: string, enum: [error, warning, info], default: warning}
       responses:
         "200":
@@ -1059,7 +1056,7 @@ paths:
       operationId: listGitOpsSyncs
       x-permission: read
       tags: [gitops]
-      summary: Recent syncs, newest first
+      summary: List recent syncs, newest first
       parameters:
         - name: object
           in: query
@@ -1068,8 +1065,7 @@ paths:
         - name: after
           in: query
           description: >-
-            Only syncs that follow the one with this id in the list, whatever came meanwhile; for
-            reading page after page
+            Pagination cursor; only syncs listed after this ID
           schema: {type: integer, format: int64, minimum: 1}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}
@@ -1086,7 +1082,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [gitops]
-      summary: The objects of the active revision, by kind and name
+      summary: List the objects in the active revision, by kind and name
       responses:
         "200":
           description: Objects
@@ -1099,7 +1095,7 @@ paths:
       operationId: triggerGitOpsSync
       x-permission: gitops:sync
       tags: [gitops]
-      summary: Read the repository now
+      summary: Sync the repository now
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
@@ -1110,7 +1106,7 @@ paths:
       operationId: confirmGitOpsRevision
       x-permission: gitops:confirm
       tags: [gitops]
-      summary: Let a revision be applied that is held back, because it takes fleets from agents
+      summary: Confirm a revision that is on hold because it removes agents from fleets
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody:
@@ -1128,12 +1124,12 @@ paths:
       x-fleet-scoped: true
       x-max-body: 16777216
       tags: [gitops]
-      summary: What a revision would do to the agents that there are
+      summary: Preview a revision's effect on the current agents
       description: |
-        Holds every agent against a revision that does not rule, and changes nothing. The revision is a
-        branch of the configured repository, or files that come with the request. One that is not valid
-        is answered with its issues. One plan at a time: others are refused with too_many_requests.
-        The caller must be able to see all fleets, because a revision can match any agent.
+        Evaluates every agent against a revision without applying it. The revision is a branch of the
+        configured repository, or files sent with the request. An invalid revision returns its issues. Only
+        one plan runs at a time; other requests get too_many_requests. The caller must be able to see all
+        fleets, because a revision can match any agent.
       requestBody:
         required: true
         content:
@@ -1152,12 +1148,12 @@ paths:
       x-permission: custom
       x-max-body: 5242880
       tags: [gitops]
-      summary: A forge tells of a push
+      summary: Receive a push webhook
       description: |
-        Proves itself with the secret of `gitops.webhookSecret`: GitHub, Gitea and Forgejo sign the body
+        Authenticated with `gitops.webhookSecret`: GitHub, Gitea and Forgejo sign the body
         (`X-Hub-Signature-256`), GitLab signs it (`webhook-signature`) or sends the secret
-        (`X-Gitlab-Token`). Without a secret in the settings the answer is not_found. Pushes to other
-        branches are ignored.
+        (`X-Gitlab-Token`). Returns not_found if no secret is configured. Pushes to other branches are
+        ignored.
       requestBody:
         required: true
         content:
@@ -1172,7 +1168,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [blueprints]
-      summary: The blueprints of the active revision, by name
+      summary: List blueprints in the active revision, by name
       responses:
         "200":
           description: Blueprints
@@ -1186,7 +1182,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [blueprints]
-      summary: One blueprint with what it inherits, and who uses it
+      summary: Get a blueprint, what it inherits and what uses it
       parameters:
         - name: name
           in: path
@@ -1206,11 +1202,11 @@ paths:
       x-fleet-scoped: true
       x-max-body: 262144
       tags: [blueprints]
-      summary: What an agent would be offered; nothing is stored
+      summary: Render a blueprint without storing anything
       description: |
-        For an agent, for attributes that somebody gives, or for an agent with some attributes
-        changed. Without a fleet, the one that takes the agent gives its parameters when it uses this
-        blueprint; an empty fleet renders the blueprint alone. A replica renders a few at a time.
+        Renders for an agent, for given attributes, or for an agent with some attributes overridden. If
+        fleet is omitted, the matching fleet supplies the parameters, provided it uses this blueprint; an
+        empty fleet renders the blueprint alone. Each replica limits concurrent renders.
       parameters:
         - name: name
           in: path
@@ -1223,7 +1219,7 @@ paths:
             schema: {$ref: "#/components/schemas/RenderRequest"}
       responses:
         "200":
-          description: The configuration, or the issues that keep it from being made
+          description: The configuration, or the issues that prevent rendering
           content:
             application/json:
               schema: {$ref: "#/components/schemas/RenderResponse"}
@@ -1233,7 +1229,7 @@ paths:
       operationId: listInventory
       x-permission: read
       tags: [gitops]
-      summary: What the active revision knows of hosts, in the order in which it applies
+      summary: List inventory entries in the order they apply
       responses:
         "200":
           description: Entries; a later one wins
@@ -1247,7 +1243,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Who can change versions, as the active revision declares it, by name
+      summary: List executors in the active revision, by name
       responses:
         "200":
           description: Executors, without secrets
@@ -1261,7 +1257,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: The policies of the active revision, by name
+      summary: List rollout policies in the active revision, by name
       responses:
         "200":
           description: Policies
@@ -1275,7 +1271,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: One policy
+      summary: Get a rollout policy
       parameters:
         - name: name
           in: path
@@ -1294,11 +1290,11 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: When agents may start to change in the next seven days, and who would start at a time
+      summary: Get windows for the next seven days, and which agents could start at a given time
       parameters:
         - name: at
           in: query
-          description: A time of RFC 3339; now when missing
+          description: RFC 3339 time; defaults to now
           schema: {type: string, maxLength: 40}
       responses:
         "200":
@@ -1313,7 +1309,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Rollouts, the newest first
+      summary: List rollouts, newest first
       parameters:
         - {$ref: "#/components/parameters/fleet"}
         - name: kind
@@ -1330,13 +1326,12 @@ paths:
                  rolling_back, rolled_back, superseded]
         - name: active
           in: query
-          description: Only those to which something can still happen, or only the others
+          description: True for live rollouts only, false for finished ones only
           schema: {type: boolean}
         - name: after
           in: query
           description: >-
-            Only rollouts that follow the one with this id in the list, whatever began meanwhile; for
-            reading page after page
+            Pagination cursor; only rollouts listed after this ID
           schema: {type: string, maxLength: 36}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}
@@ -1353,7 +1348,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: One rollout with its waves, what it waits for and what can be done
+      summary: Get a rollout with its waves, what it is waiting for and the available actions
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
       responses:
@@ -1369,12 +1364,12 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: The agents of a rollout, and what each of them waits for
+      summary: List a rollout's agents and what each is waiting for
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - name: wave
           in: query
-          description: Index of a wave
+          description: Wave index
           schema: {type: integer, minimum: 0, maximum: 10000}
         - name: status
           in: query
@@ -1387,11 +1382,11 @@ paths:
                  cancelled, rolled_back]
         - name: agent
           in: query
-          description: Id of an agent
+          description: Agent ID
           schema: {type: string, maxLength: 36}
         - name: sort
           in: query
-          description: By wave, or what moves first and what is over last
+          description: By wave, or active agents first and finished ones last
           schema: {type: string, enum: [wave, activity], default: wave}
         - {$ref: "#/components/parameters/format"}
         - {$ref: "#/components/parameters/limit"}
@@ -1413,7 +1408,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: What happened in a rollout, the newest first
+      summary: List a rollout's events, newest first
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - name: limit
@@ -1421,7 +1416,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 500, default: 100}
         - name: before
           in: query
-          description: Only events that follow the one with this id; 0 for the newest
+          description: Only events listed after this ID; 0 starts with the latest
           schema: {type: integer, format: int64, minimum: 0, default: 0}
       responses:
         "200":
@@ -1436,7 +1431,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: What a rollout changes, the most common change first
+      summary: List a rollout's changes, most common first
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/limit"}
@@ -1454,7 +1449,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: What a rollout did, signed, for somebody who trusts nobody
+      summary: Download signed evidence of a rollout
       description: |
         An in-toto statement in a DSSE envelope. Its predicate, of the type
         `https://myriarch.dev/evidence/rollout/v1`, is a RolloutEvidence. The public keys are at
@@ -1474,11 +1469,11 @@ paths:
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Start nothing new; what has started is still watched
+      summary: Pause a rollout; agents in progress are still monitored
       description: |
-        All actions of rollouts are refused alike: conflict when the rollout is not any more what the
-        request expects, or when somebody else was faster, and precondition_failed when the action is
-        not allowed in the present state. Both are in the audit log.
+        All rollout actions fail the same way: conflict if the rollout no longer matches what the request
+        expects or someone else acted first, and precondition_failed if the action is not allowed in the
+        current state. Both are audited.
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1488,7 +1483,7 @@ paths:
             schema: {$ref: "#/components/schemas/RolloutActionRequest"}
       responses:
         "200":
-          description: The rollout afterwards
+          description: The updated rollout
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
@@ -1499,7 +1494,7 @@ paths:
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Go on; failures so far do not count again
+      summary: Resume a rollout; earlier failures no longer count
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1509,7 +1504,7 @@ paths:
             schema: {$ref: "#/components/schemas/RolloutActionRequest"}
       responses:
         "200":
-          description: The rollout afterwards
+          description: The updated rollout
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
@@ -1520,7 +1515,7 @@ paths:
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: End the rollout; agents keep what they have
+      summary: Abort a rollout; agents keep what they have
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1530,7 +1525,7 @@ paths:
             schema: {$ref: "#/components/schemas/RolloutActionRequest"}
       responses:
         "200":
-          description: The rollout afterwards
+          description: The updated rollout
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
@@ -1541,7 +1536,7 @@ paths:
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Let the wave begin that waits for it
+      summary: Approve the waiting wave
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1552,7 +1547,7 @@ paths:
             schema: {$ref: "#/components/schemas/RolloutApproval"}
       responses:
         "200":
-          description: The rollout afterwards
+          description: The updated rollout
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
@@ -1563,7 +1558,7 @@ paths:
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Take every agent that was started back to what it had before
+      summary: Roll back every agent that has started
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1573,7 +1568,7 @@ paths:
             schema: {$ref: "#/components/schemas/RolloutActionRequest"}
       responses:
         "200":
-          description: The rollout afterwards
+          description: The updated rollout
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
@@ -1584,7 +1579,7 @@ paths:
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Give failed and skipped agents another attempt
+      summary: Retry failed and skipped agents
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1594,7 +1589,7 @@ paths:
             schema: {$ref: "#/components/schemas/RolloutActionRequest"}
       responses:
         "200":
-          description: The rollout afterwards
+          description: The updated rollout
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
@@ -1605,7 +1600,7 @@ paths:
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Let this rollout start inside of freezes; needs a reason
+      summary: Override freezes for this rollout; requires a reason
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1615,7 +1610,7 @@ paths:
             schema: {$ref: "#/components/schemas/RolloutActionRequest"}
       responses:
         "200":
-          description: The rollout afterwards
+          description: The updated rollout
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
@@ -1626,7 +1621,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [releases]
-      summary: Known releases of a distribution, the newest first, and how their source does
+      summary: List a distribution's releases, newest first, with the status of their source
       parameters:
         - {$ref: "#/components/parameters/distribution"}
         - name: includePrerelease
@@ -1647,7 +1642,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [releases]
-      summary: The newest stable release of a distribution that has files
+      summary: Get a distribution's latest stable release that has files
       parameters:
         - {$ref: "#/components/parameters/distribution"}
       responses:
@@ -1663,22 +1658,22 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [releases]
-      summary: What changes between two versions, and which fleets it concerns
+      summary: List changes between two versions and the fleets they affect
       parameters:
         - {$ref: "#/components/parameters/distribution"}
         - name: from
           in: query
           required: true
-          description: The version that runs, such as 0.150.0; its own changes are left out
+          description: Current version, such as 0.150.0; its own changes are excluded
           schema: {type: string, maxLength: 100}
         - name: to
           in: query
           required: true
-          description: The version that is to run; its changes are included
+          description: Target version; its changes are included
           schema: {type: string, maxLength: 100}
       responses:
         "200":
-          description: Changes, those of the newest version first
+          description: Changes, latest version first
           content:
             application/json:
               schema: {$ref: "#/components/schemas/VersionComparison"}
@@ -1688,7 +1683,7 @@ paths:
       operationId: refreshReleases
       x-permission: releases:acknowledge
       tags: [releases]
-      summary: Look for new releases now
+      summary: Check for new releases now
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
@@ -1700,7 +1695,7 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [releases]
-      summary: A release with what it breaks for the fleets, and which of them are behind
+      summary: Get a release, its breaking changes and the fleets that are behind
       parameters:
         - {$ref: "#/components/parameters/releaseDistribution"}
         - {$ref: "#/components/parameters/releaseVersion"}
@@ -1716,15 +1711,15 @@ paths:
       operationId: acknowledgeRelease
       x-permission: releases:acknowledge
       tags: [releases]
-      summary: Say that somebody has read what a release changes
-      description: Whoever was first stays; a second time changes nothing.
+      summary: Mark a release as reviewed
+      description: Only the first reviewer is recorded; repeating the call changes nothing.
       parameters:
         - {$ref: "#/components/parameters/releaseDistribution"}
         - {$ref: "#/components/parameters/releaseVersion"}
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "200":
-          description: The release afterwards
+          description: The updated release
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Release"}
@@ -1734,10 +1729,10 @@ paths:
       operationId: listNotificationChannels
       x-permission: read
       tags: [notifications]
-      summary: Who is told of events, and how sending went last
+      summary: List notification channels and their last delivery status
       responses:
         "200":
-          description: The channels of the settings
+          description: The configured channels
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ChannelInfoList"}
@@ -1747,8 +1742,8 @@ paths:
       operationId: testNotificationChannel
       x-permission: notifications:test
       tags: [notifications]
-      summary: Send a message to a channel now, and say what the receiver answers
-      description: The answer is unavailable when the receiver did not take the message.
+      summary: Send a test message to a channel
+      description: Returns unavailable if the receiver didn't accept the message.
       parameters:
         - name: name
           in: path
@@ -1764,12 +1759,11 @@ paths:
       x-permission: audit:read
       x-fleet-scoped: true
       tags: [audit]
-      summary: Who did what, and who was refused what, the newest first
+      summary: List audit events, newest first
       description: |
-        A text that ends with `*` means all that begin with the rest, such as `rollout.*`. With
-        `Accept: text/csv` or `application/x-ndjson`, or with `format`, the answer has every event that
-        the filters let through, without pages. In CSV a cell that a spreadsheet would run as a formula
-        begins with an apostrophe.
+        A trailing `*` matches a prefix, as in `rollout.*`. With `Accept: text/csv` or
+        `application/x-ndjson`, or with `format`, the response contains all matching events without paging.
+        CSV cells that a spreadsheet would run as formulas are prefixed with an apostrophe.
       parameters:
         - name: actor
           in: query
@@ -1788,15 +1782,15 @@ paths:
         - name: fleet
           in: query
           description: |
-            Only what is about one of these fleets, their rollouts, or their agents; who is limited to
-            fleets sees nothing else
+            Only events about these fleets, their rollouts, or their agents; callers limited to fleets see
+            nothing else
           schema: {type: array, items: {type: string, maxLength: 255}}
         - name: result
           in: query
           schema: {type: string, enum: [success, failure]}
         - name: from
           in: query
-          description: Not before this time
+          description: At or after this time
           schema: {type: string, maxLength: 40}
         - name: to
           in: query
@@ -1805,12 +1799,11 @@ paths:
         - name: after
           in: query
           description: |
-            Only events that follow the one with this id in the list, which are older: for the next page
-            of a list that grows at its head; 0 for the newest
+            Pagination cursor; only events older than this ID, or 0 to start with the latest
           schema: {type: integer, format: int64, minimum: 0, default: 0}
         - name: newerThan
           in: query
-          description: Only events that came since the one with this id
+          description: Only events newer than this ID
           schema: {type: integer, format: int64, minimum: 0, default: 0}
         - {$ref: "#/components/parameters/format"}
         - {$ref: "#/components/parameters/limit"}
@@ -1832,18 +1825,17 @@ paths:
       x-permission: read
       x-fleet-scoped: true
       tags: [live]
-      summary: Server-sent events that say what changed
+      summary: Stream changes as server-sent events
       description: |
-        Event types are agent.updated {id}, agent.removed {id}, fleet.updated {}, gitops.synced
-        {revision, applied}, rollout.updated {id}, release.new {distribution, version}, stats.changed {},
-        system.changed {}, audit.recorded {} and resync {}. An event says
-        that something can be read again, and nothing of it. Who comes again with the id of the last event
-        in `Last-Event-ID` gets what came since, or resync when that is too much or too long ago; who comes
-        without it reads again what it shows.
+        Event types are agent.updated {id}, agent.removed {id}, fleet.updated {}, gitops.synced {revision,
+        applied}, rollout.updated {id}, release.new {distribution, version}, stats.changed {},
+        system.changed {}, audit.recorded {} and resync {}. An event only signals that something should be
+        refetched. A client that reconnects with `Last-Event-ID` gets the events it missed, or resync if
+        they are too many or too old; without the header it should refetch what it shows.
       parameters:
         - name: topics
           in: query
-          description: Only events whose type begins with one of these; resync always comes
+          description: Only events whose type starts with one of these; resync is always sent
           schema:
             type: array
             items:
@@ -1852,11 +1844,11 @@ paths:
         - name: ids
           in: query
           description: |
-            Of the events about an agent, a rollout or a fleet only those with one of these ids or names
+            Limits agent, rollout and fleet events to these IDs or names
           schema: {type: array, items: {type: string, maxLength: 63}}
         - name: Last-Event-ID
           in: header
-          description: The id of the last event that arrived
+          description: ID of the last event received
           schema: {type: string, maxLength: 100}
       responses:
         "200":
@@ -1871,17 +1863,17 @@ paths:
       x-permission: custom
       x-max-body: 16384
       tags: [install]
-      summary: What a new host is to install, for the installer that runs on it
+      summary: Get the installation plan for a new host
       description: |
-        Takes an enrollment token as a bearer token, always. The answer is text that a shell can read,
-        one `key=value` a line: format, fleet, version.source, opamp.endpoint, collector.version,
+        Always requires an enrollment token as a bearer token. The response is shell-readable text, one
+        `key=value` per line: format, fleet, version.source, opamp.endpoint, collector.version,
         collector.url, collector.grant, supervisor.version, supervisor.url, supervisor.grant,
-        updater.install; with `Accept: application/json` it is an object. The grants are download tokens
-        for their URL. The code of the first issue says why there is no plan: no_fleet, fleet_ambiguous,
+        updater.install; with `Accept: application/json` it is an object. The grants are download tokens for
+        their URL. The code of the first issue says why there is no plan: no_fleet, fleet_ambiguous,
         fleet_mismatch or rollout_blocking (409), no_target_version, unsupported_distribution,
         unknown_version, unknown_supervisor_version or server_settings (412), invalid_value,
-        unknown_attribute, platform_not_supported or version_not_allowed (422), and preparing (503): then
-        the same request succeeds later, after Retry-After.
+        unknown_attribute, platform_not_supported or version_not_allowed (422), and preparing (503), which
+        means the request can be retried after Retry-After.
       requestBody:
         required: true
         content:
@@ -1901,7 +1893,7 @@ paths:
       operationId: listInstallBundles
       x-permission: read
       tags: [install]
-      summary: The archives with the installer that this replica gives to new hosts
+      summary: List the installer archives that this replica serves
       responses:
         "200":
           description: One for each platform, or the reason why there is none
@@ -1914,10 +1906,10 @@ paths:
       operationId: downloadInstallBundle
       x-permission: custom
       tags: [install]
-      summary: One of these archives, for the host that installs it
+      summary: Download an installer archive
       description: |
-        Takes an enrollment token as a bearer token. Ranges are served. While the archive is not there
-        yet the answer is unavailable with Retry-After and the issue bundle_preparing or bundle_failed.
+        Takes an enrollment token as a bearer token. Supports range requests. Until the archive is ready,
+        returns unavailable with Retry-After and the issue bundle_preparing or bundle_failed.
       parameters:
         - name: filename
           in: path
@@ -1932,7 +1924,7 @@ paths:
             application/zip:
               schema: {type: string, format: binary}
         "206":
-          description: A part of it
+          description: The requested range
           content:
             application/gzip:
               schema: {type: string, format: binary}
@@ -1945,12 +1937,11 @@ paths:
       x-permission: read
       x-max-body: 16384
       tags: [install]
-      summary: The commands that install a host, one for each platform
+      summary: Generate an install command for each platform
       description: |
-        The server never sees the enrollment token: whoever copies a command puts it in the place of
-        tokenPlaceholder. Codes of issues: invalid_value, unknown_attribute, platform_not_supported,
-        variant_not_available (422), server_settings, local_build (412), bundle_preparing and
-        bundle_failed (503, with Retry-After).
+        The server never sees the enrollment token: the client substitutes it for tokenPlaceholder. Issue
+        codes: invalid_value, unknown_attribute, platform_not_supported, variant_not_available (422),
+        server_settings, local_build (412), bundle_preparing and bundle_failed (503, with Retry-After).
       requestBody:
         required: true
         content:
@@ -1970,12 +1961,12 @@ components:
       in: cookie
       name: __Host-myriarch_session
       description: |
-        Set by the sign-in; without https (`auth.cookieSecure: false`) its name is `myriarch_session`.
-        The cookie `myriarch_csrf` holds the token that changing requests send as `X-CSRF-Token`.
+        Set at sign-in; without https (`auth.cookieSecure: false`) its name is `myriarch_session`. The
+        cookie `myriarch_csrf` holds the token that state-changing requests send as `X-CSRF-Token`.
     bearer: {type: http, scheme: bearer}
   responses:
     Accepted:
-      description: It was asked for; the answer does not wait until it is done
+      description: Accepted; the work continues in the background
       content:
         application/json:
           schema: {$ref: "#/components/schemas/ActionAccepted"}
@@ -2006,10 +1997,10 @@ components:
       name: Idempotency-Key
       in: header
       description: |
-        A request that is made again with the same key within 24 hours is not done again: its answer
-        is that of the first one, with the header Idempotency-Replayed. Only what succeeded is
-        remembered. Another request with the key is validation_failed, and conflict is the answer
-        while the first one runs. Keys belong to their caller, who has 50,000 of them at most.
+        A request repeated with the same key within 24 hours is not executed again: it gets the original
+        response, with the Idempotency-Replayed header. Only successful requests are remembered. Reusing a
+        key for a different request returns validation_failed; repeating a request that is still running
+        returns conflict. Keys are scoped to the caller, up to 50,000 each.
       schema: {type: string, minLength: 1, maxLength: 255}
     agentId:
       name: id
@@ -2038,14 +2029,14 @@ components:
       name: q
       in: query
       description: |
-        What people type: words that are in the host name, the id, the version or the value of an
-        attribute; `fleet=edge` or `status:offline`; `site.name="New York"` for an attribute; and each
-        of them with a dash in front for agents that are not so
+        Search text: words from the host name, ID, version or an attribute value; filters such as
+        `fleet=edge` or `status:offline`; or an attribute such as `site.name="New York"`. A leading dash
+        negates a term.
       schema: {type: string, maxLength: 200}
     state:
       name: state
       in: query
-      description: The most important thing about an agent, in one word
+      description: The agent's overall state
       schema:
         type: array
         items:
@@ -2085,17 +2076,17 @@ components:
     fleet:
       name: fleet
       in: query
-      description: Fleet names; the empty text stands for unassigned
+      description: Fleet names; an empty string means unassigned
       schema: {type: array, items: {type: string}}
     unassigned:
       name: unassigned
       in: query
-      description: True for agents without a fleet; false makes no difference
+      description: True for agents without a fleet; false has no effect
       schema: {type: boolean}
     distribution:
       name: distribution
       in: query
-      description: Name of what is released, such as otelcol-contrib or opampsupervisor
+      description: Distribution name, such as otelcol-contrib or opampsupervisor
       schema: {type: string, maxLength: 100, default: otelcol-contrib}
     releaseDistribution:
       name: distribution
@@ -2112,8 +2103,8 @@ components:
       name: outdated
       in: query
       description: |
-        True for collectors older than the newest stable release of otelcol-contrib, false for the
-        other collectors. None is outdated while no release is known.
+        True for collectors older than the latest stable release of otelcol-contrib, false for the other
+        collectors. None is outdated while no release is known.
       schema: {type: boolean}
     configSync:
       name: configSync
@@ -2123,8 +2114,8 @@ components:
       name: configProof
       in: query
       description: |
-        What the comparison of the reported effective configuration with the offered one came to;
-        unknown while there is none of the two that count now
+        Result of comparing the effective configuration with the offered one; unknown until the current two
+        have been compared
       schema: {type: array, items: {type: string, enum: [unknown, verified, left_out, differs]}}
     os:
       name: os
@@ -2160,28 +2151,28 @@ components:
       type: object
       required: [accepted]
       properties:
-        accepted: {type: boolean, description: Always true; a refusal is a problem document}
-        message: {type: string, description: "What happens now, for people"}
+        accepted: {type: boolean, description: Always true; errors return a problem document}
+        message: {type: string, description: "Human-readable description of what happens next"}
     AuthConfigInfo:
       type: object
       required: [oidcEnabled, devLoginEnabled, bootstrapPasswordEnabled, bootstrapTokenEnabled, ui]
       properties:
-        oidcEnabled: {type: boolean, description: An identity provider signs people in}
-        oidcDisplayName: {type: string, description: What its button says}
+        oidcEnabled: {type: boolean, description: Single sign-on is enabled}
+        oidcDisplayName: {type: string, description: Label of the sign-in button}
         oidcAvailable:
           type: boolean
-          description: False while the identity provider does not answer this server
-        devLoginEnabled: {type: boolean, description: There are accounts for development}
+          description: False while the identity provider is unreachable
+        devLoginEnabled: {type: boolean, description: Development accounts are enabled}
         bootstrapPasswordEnabled:
           type: boolean
-          description: The administrator of the settings signs in with a password
+          description: The bootstrap administrator can sign in with a password
         bootstrapTokenEnabled:
           type: boolean
-          description: The token that lets the administrator in once was not used yet
+          description: The one-time bootstrap token is still unused
         ui: {$ref: "#/components/schemas/UiInfo"}
     UiInfo:
       type: object
-      description: What the pages need before anybody signs in
+      description: UI settings needed before sign-in
       required: [defaultLanguage, languages]
       properties:
         defaultLanguage: {type: string}
@@ -2223,7 +2214,7 @@ components:
       type: object
       required: [token, expiresAt]
       properties:
-        token: {type: string, description: Goes into the header Authorization as a bearer token}
+        token: {type: string, description: Send as a bearer token in the Authorization header}
         expiresAt: {type: string, format: date-time}
     Me:
       type: object
@@ -2239,24 +2230,24 @@ components:
         permissions: {type: array, items: {type: string}}
         csrfToken:
           type: string
-          description: Goes into the header X-CSRF-Token of changing requests; only with a session
+          description: Send in the X-CSRF-Token header of state-changing requests; sessions only
     AgentActionRequest:
       type: object
       properties:
-        reason: {type: string, maxLength: 1000, description: For the events and the audit log}
+        reason: {type: string, maxLength: 1000, description: Recorded in events and the audit log}
     ReadOnlyRequest:
       type: object
       required: [enabled]
       properties:
         enabled: {type: boolean, description: True to stop all changes}
-        reason: {type: string, maxLength: 1000, description: Everybody sees it; needed to stop}
+        reason: {type: string, maxLength: 1000, description: Shown to everyone; required when stopping}
     ReadOnly:
       type: object
       required: [enabled]
       properties:
-        enabled: {type: boolean, description: True while no agent is changed}
-        since: {type: string, format: date-time, description: Not there when it was never used}
-        by: {type: string, description: Reference of the principal who used the switch last}
+        enabled: {type: boolean, description: True while changes are stopped}
+        since: {type: string, format: date-time, description: Absent if never used}
+        by: {type: string, description: Principal who last changed the switch}
         byName: {type: string, description: Name of a person or token that still exists}
         reason: {type: string}
     User:
@@ -2264,7 +2255,7 @@ components:
       required: [id, subject, provider, role, roleSource, disabled, refused, createdAt, sessions]
       properties:
         id: {type: string}
-        subject: {type: string, description: Who it is for the provider}
+        subject: {type: string, description: The person's identifier at the provider}
         provider: {type: string, enum: [oidc, dev, bootstrap]}
         email: {type: string}
         name: {type: string}
@@ -2273,16 +2264,16 @@ components:
         roleSource:
           type: string
           enum: [login, manual]
-          description: Whether each sign-in sets the role anew, or somebody has set it by hand
+          description: Whether the role is refreshed at each sign-in or was set manually
         disabled: {type: boolean}
         refused:
           type: boolean
           description: |
-            Nothing at the identity provider let the person in at the last try; it ends with the next
-            sign-in that works
+            The identity provider's claims granted no access at the last attempt; cleared by the next
+            successful sign-in
         createdAt: {type: string, format: date-time}
         lastLoginAt: {type: string, format: date-time}
-        sessions: {type: integer, description: Browsers in which the person is signed in}
+        sessions: {type: integer, description: Number of active sessions}
     UserList:
       type: object
       required: [items]
@@ -2296,14 +2287,14 @@ components:
         role:
           type: string
           enum: [viewer, operator, admin]
-          description: Stays when the person signs in again
+          description: Persists across sign-ins
         fleets:
           $ref: "#/components/schemas/FleetScope"
-          description: Stays like the role; an empty object for all fleets
+          description: Persists like the role; an empty object for all fleets
         roleSource:
           type: string
           enum: [login]
-          description: The next sign-in sets the role again; not together with role
+          description: The next sign-in sets the role again; cannot be combined with role
         disabled: {type: boolean}
     Session:
       type: object
@@ -2313,11 +2304,11 @@ components:
         userId: {type: string}
         userName: {type: string}
         clientAddress: {type: string}
-        userAgent: {type: string, description: What the browser calls itself}
+        userAgent: {type: string, description: The browser's user agent}
         createdAt: {type: string, format: date-time}
         lastUsedAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}
-        current: {type: boolean, description: The session that asks}
+        current: {type: boolean, description: The caller's own session}
     SessionList:
       type: object
       required: [items]
@@ -2331,7 +2322,7 @@ components:
         [version, replicaId, replicas, publicUrl, opampEndpoint, database, startedAt, readOnly]
       properties:
         version: {type: string}
-        replicaId: {type: string, description: The replica that answers}
+        replicaId: {type: string, description: The replica that handled the request}
         leaderId: {type: string}
         replicas:
           type: array
@@ -2350,12 +2341,12 @@ components:
         startedAt: {type: string, format: date-time}
         lastHeartbeatAt: {type: string, format: date-time}
         isLeader: {type: boolean}
-        connections: {type: integer, description: "Of agents; for callers with some fleets, of theirs only"}
+        connections: {type: integer, description: "Agent connections; only those in the caller's fleets if the caller is limited"}
     DatabaseInfo:
       type: object
       required: [ok, serverVersion, migrationVersion]
       properties:
-        ok: {type: boolean, description: "Always true; without its database the server answers 503"}
+        ok: {type: boolean, description: "Always true; without its database the server returns 503"}
         serverVersion: {type: string}
         migrationVersion: {type: integer, format: int64}
     OverviewStats:
@@ -2368,13 +2359,13 @@ components:
         agents: {$ref: "#/components/schemas/AgentCounts"}
         versions:
           type: array
-          description: Of collectors, the most common first
+          description: Collector counts, most common first
           items: {$ref: "#/components/schemas/VersionCount"}
         outdated: {$ref: "#/components/schemas/OutdatedSummary"}
         configSync: {type: array, items: {$ref: "#/components/schemas/FacetCount"}}
         fleets:
           type: array
-          description: With those that are gone but still have agents
+          description: Includes deleted fleets that still have agents
           items: {$ref: "#/components/schemas/FleetCounts"}
         unassigned: {type: integer, format: int64, description: Collectors without a fleet}
         activeRollouts: {type: array, items: {$ref: "#/components/schemas/RolloutSummary"}}
@@ -2384,7 +2375,7 @@ components:
           $ref: "#/components/schemas/AgentFacets"
         troubles:
           type: array
-          description: What is wrong with collectors, the worst first; at most 20
+          description: Collector problems, worst first; at most 20
           items: {$ref: "#/components/schemas/SharedTrouble"}
         gitopsStatus:
           description: The same as /gitops/status
@@ -2410,7 +2401,7 @@ components:
         expiresAt: {type: string, format: date-time}
     SharedTrouble:
       type: object
-      description: Collectors that have the same trouble for the same reason
+      description: Collectors that have the same problem for the same reason
       required: [state, cause, count, fleets, agents]
       properties:
         state:
@@ -2423,7 +2414,7 @@ components:
         count: {type: integer, format: int64}
         fleets:
           type: array
-          description: Of several_fleets, those that match
+          description: For several_fleets, the matching fleets
           items: {type: string}
         agents:
           type: array
@@ -2457,7 +2448,7 @@ components:
         outdated: {type: boolean}
     OutdatedSummary:
       type: object
-      description: Collectors that are older than the newest stable release
+      description: Collectors that are older than the latest stable release
       required: [count, percent]
       properties:
         latestVersion: {type: string}
@@ -2491,13 +2482,13 @@ components:
         hostname: {type: string}
         serviceName: {type: string}
         version: {type: string}
-        outdated: {type: boolean, description: A collector that is older than the newest release}
+        outdated: {type: boolean, description: A collector that is older than the latest release}
         osType: {type: string}
         arch: {type: string}
         status: {type: string, enum: [online, offline]}
         lastSeenAt: {type: string, format: date-time}
         firstSeenAt: {type: string, format: date-time}
-        healthy: {type: boolean, description: Absent while nothing was reported}
+        healthy: {type: boolean, description: Absent until reported}
         health: {type: string, enum: [healthy, unhealthy, unknown]}
         fleetName: {type: string}
         configSync: {type: string, enum: [none, in_sync, pending, failed, drift]}
@@ -2508,14 +2499,14 @@ components:
         state:
           type: string
           description: |
-            Of all that is true of the agent, what matters most, the worst first. waiting: a new
-            configuration waits for its rollout; applying: the agent was offered it.
+            The agent's overall state; values are ordered worst first. waiting: a new configuration is
+            waiting for its rollout; applying: it has been offered.
           enum:
             [config_failed, several_fleets, config_error, no_fleet, unhealthy, update_failed,
              config_differs, offline, waiting, applying, ok]
         updater:
           type: string
-          description: Of a collector, whether it has an updater, and what that does or did last
+          description: For a collector, whether it has an updater, and that updater's current or last activity
           enum: [none, ready, updating, failed, rolled_back]
         targetVersion: {type: string}
         site:
@@ -2527,8 +2518,8 @@ components:
           additionalProperties: {type: string}
         hasUpdater:
           type: boolean
-          description: Whether an updater looks after the agent; false for all that are no collectors
-        cause: {type: string, description: "The most important thing to know, in one line"}
+          description: Whether the agent has an updater; always false for agents other than collectors
+        cause: {type: string, description: "One-line status summary"}
     AgentDetail:
       type: object
       required:
@@ -2541,40 +2532,40 @@ components:
           $ref: "#/components/schemas/AgentSummary"
         configSync: {type: string, enum: [none, in_sync, pending, failed, drift]}
         outdated: {type: boolean}
-        latestVersion: {type: string, description: "The newest stable release, when one is known"}
+        latestVersion: {type: string, description: "The latest stable release, when one is known"}
         capabilityNames: {type: array, items: {type: string}}
         activeRolloutTargets:
           type: array
-          description: The agent in rollouts that are under way
+          description: The agent's status in live rollouts
           items: {$ref: "#/components/schemas/RolloutTarget"}
         linkedAgent:
-          description: Of a collector, its updater; of an updater, its collector
+          description: A collector's updater, or an updater's collector
           $ref: "#/components/schemas/AgentSummary"
         activeUpdater:
           type: boolean
           description: |
-            Only of a linked updater: whether it is the one that is offered the packages of the
-            collector; another one that is linked as well may be
+            For a linked updater, whether it is the one that is offered the collector's packages; several
+            may be linked
         proof: {$ref: "#/components/schemas/ConfigProof"}
         linkRefusal:
           type: string
           description: Why an updater is not linked to the collector that it names
         update:
-          description: The latest attempt to update, of an updater or of the one of the collector
+          description: The latest update attempt by this updater, or by this collector's updater
           $ref: "#/components/schemas/UpdateAttempt"
         restartRequestedAt:
           type: string
           format: date-time
-          description: A restart that was asked for and not sent yet
+          description: A requested restart that has not been sent yet
         resyncRequestedAt:
           type: string
           format: date-time
-          description: A full state that was asked for, while the agent was not told yet
+          description: A full state request that has not been sent yet
         identityConflict: {$ref: "#/components/schemas/IdentityConflict"}
         actions: {type: array, items: {$ref: "#/components/schemas/Action"}}
     Agent:
       type: object
-      description: What the agent reported, and what Git wants of it
+      description: What the agent reported, and what Git declares for it
       required:
         [id, kind, serviceName, version, hostname, osType, osDescription, arch,
          identifyingAttributes, nonIdentifyingAttributes, labels, capabilities, connection,
@@ -2597,7 +2588,7 @@ components:
         labels:
           type: object
           additionalProperties: {type: string}
-        capabilities: {type: integer, format: int64, description: The bits of OpAMP}
+        capabilities: {type: integer, format: int64, description: OpAMP capability bits}
         connection: {$ref: "#/components/schemas/AgentConnection"}
         health: {$ref: "#/components/schemas/AgentHealth"}
         remoteConfig: {$ref: "#/components/schemas/RemoteConfigState"}
@@ -2610,7 +2601,7 @@ components:
         firstSeenAt: {type: string, format: date-time}
     RemoteConfigState:
       type: object
-      description: What the agent says of the configuration that it was offered
+      description: The status that the agent reports for the offered configuration
       required: [status]
       properties:
         status: {type: string, enum: [unset, applied, applying, failed]}
@@ -2636,21 +2627,21 @@ components:
         online: {type: boolean}
     Action:
       type: object
-      description: What a person may do, decided by the same code as the action itself
+      description: Available actions, decided by the same code as the action itself
       required: [name, allowed, permission]
       properties:
         name: {type: string}
-        allowed: {type: boolean, description: "Whether the state permits it; the role is not looked at"}
+        allowed: {type: boolean, description: "Whether the state permits it; ignores the caller's role"}
         reasonCode: {type: string}
         reason: {type: string}
         permission: {type: string}
     PackageStatuses:
       type: object
-      description: What an agent says of its packages; an agent that has none says nothing
+      description: Package status reported by the agent; absent if it has no packages
       required: [packages]
       properties:
         serverProvidedAllPackagesHash:
-          {type: string, description: Hash of all packages that it was offered last}
+          {type: string, description: Hash of the last package offer}
         errorMessage: {type: string, description: About the offer as a whole}
         packages:
           type: object
@@ -2672,7 +2663,7 @@ components:
         downloadPercent: {type: integer, minimum: 0, maximum: 100}
     UpdateAttempt:
       type: object
-      description: What an updater tells of its latest attempt to update the collector
+      description: An updater's report on its latest update attempt
       required: [phase, version, from, broken, error, steps]
       properties:
         phase:
@@ -2680,9 +2671,9 @@ components:
           enum:
             [downloading, verifying, installing, restarting, health_check, rolling_back, succeeded,
              failed, rolled_back]
-        version: {type: string, description: "Without v, empty when it is not told"}
-        from: {type: string, description: "Version before, empty when there was none"}
-        broken: {type: boolean, description: The update failed and so did the way back}
+        version: {type: string, description: "Without v; empty if not reported"}
+        from: {type: string, description: "Previous version, empty when there was none"}
+        broken: {type: boolean, description: The update failed and so did the rollback}
         error: {type: string, description: Empty when there is none}
         startedAt: {type: string, format: date-time}
         changedAt: {type: string, format: date-time}
@@ -2700,7 +2691,7 @@ components:
         error: {type: string, description: Empty when there is none}
     IdentityConflict:
       type: object
-      description: Somebody else claims the instance UID of the agent
+      description: Another agent is using the same instance UID
       required: [at, count, reason, quarantined]
       properties:
         at: {type: string, format: date-time, description: The last claim}
@@ -2708,7 +2699,7 @@ components:
         reason: {type: string}
         quarantined:
           type: boolean
-          description: Claims come again and again, so somebody has to look at the machines
+          description: The conflict keeps recurring, so the hosts need attention
     AgentConnection:
       type: object
       required: [status]
@@ -2728,8 +2719,8 @@ components:
         healthy: {type: boolean}
         status: {type: string}
         lastError: {type: string}
-        startTime: {type: string, description: As a time}
-        statusTime: {type: string, description: As a time}
+        startTime: {type: string, description: As a timestamp}
+        statusTime: {type: string, description: As a timestamp}
         components:
           type: object
           description: The same fields for each part of the agent, by name
@@ -2744,11 +2735,11 @@ components:
           type: string
           enum: [unknown, verified, left_out, differs]
           description: |
-            Verified when every value of the offer is in the report, left_out when nothing differs
-            but collectors left values out that are not known for it, differs when values or
-            pipelines do; unknown while nothing was compared.
+            verified if the report contains every offered value; left_out if nothing differs but the
+            collector unexpectedly omitted values; differs if values or pipelines differ; unknown until
+            compared.
         differences: {type: array, items: {$ref: "#/components/schemas/ConfigDifference"}}
-        leftOut: {type: array, items: {type: string}, description: Paths of the offer}
+        leftOut: {type: array, items: {type: string}, description: Paths in the offered configuration}
     ConfigDifference:
       type: object
       required: [path, offered, reported]
@@ -2765,7 +2756,7 @@ components:
         body: {type: string}
         updatedAt: {type: string, format: date-time}
         source: {type: string, enum: [assigned, desired, effective]}
-        redacted: {type: boolean, description: Markers stand for values that may be secret}
+        redacted: {type: boolean, description: Markers replace values that may be secret}
     ComponentSet:
       type: object
       required: [hash, components]
@@ -2784,7 +2775,7 @@ components:
         revision: {type: string, description: The active revision}
         fleet: {type: string}
         blueprint: {type: string}
-        hash: {type: string, description: Of the configuration that is rendered now}
+        hash: {type: string, description: Hash of the currently rendered configuration}
         reason:
           type: string
           description: Why nothing is rendered; empty when there is a configuration
@@ -2813,13 +2804,12 @@ components:
           type: array
           items: {type: string}
           description: >-
-            Components whose settings are not checked, because they are not described for the
-            release of the collector
+            Components whose settings are not checked, because there is no schema for this collector version
         issues:
           type: array
           items: {$ref: "#/components/schemas/GitOpsIssue"}
-          description: Errors, or warnings, of the rendering
-        truncated: {type: boolean, description: There are more values than shown; give a path}
+          description: Rendering errors or warnings
+        truncated: {type: boolean, description: There are more values than shown; narrow them down with path}
     FleetVerdict:
       type: object
       required: [name, priority, result, reasons]
@@ -2838,7 +2828,7 @@ components:
         parameters:
           type: array
           items: {type: string}
-          description: What the condition of a fragment reads
+          description: Inputs of the fragment's condition
     ConfigParameter:
       type: object
       required: [name, type, value, file, line]
@@ -2847,7 +2837,7 @@ components:
         type: {type: string}
         value: {type: string}
         source: {type: string, enum: [default, fleet, attribute, inventory, override]}
-        attribute: {type: string, description: The attribute that gave the value}
+        attribute: {type: string, description: The attribute that supplied the value}
         file: {type: string}
         line: {type: integer}
     ConfigValue:
@@ -2860,12 +2850,12 @@ components:
         file: {type: string}
         line: {type: integer}
         column: {type: integer}
-        parameters: {type: array, items: {type: string}, description: What its template reads}
+        parameters: {type: array, items: {type: string}, description: Inputs of its template}
         attributes: {type: array, items: {type: string}}
         replaced:
           type: array
           items: {$ref: "#/components/schemas/ConfigReplaced"}
-          description: "What earlier layers had, the latest first"
+          description: "Values from earlier layers, latest first"
     ConfigReplaced:
       type: object
       required: [layer, file, line]
@@ -2879,7 +2869,7 @@ components:
       properties:
         path: {type: string}
         layer: {type: string, description: The layer that deleted it}
-        file: {type: string, description: Where what it deleted is written}
+        file: {type: string, description: Where the deleted value is defined}
         line: {type: integer}
     AuditEventPage:
       type: object
@@ -2898,7 +2888,7 @@ components:
         actorType:
           type: string
           description: user, token, system, gitops or anonymous
-        actorId: {type: string, description: Of a user or token; else the same as its type}
+        actorId: {type: string, description: User or token ID; otherwise the same as the type}
         actorName: {type: string}
         action: {type: string}
         targetType: {type: string}
@@ -2906,18 +2896,18 @@ components:
         targetName:
           type: string
           description: |
-            For people, where it differs from the id: the host of an agent, the fleet of a rollout, the
-            name of a person or token
+            Display name, if different from the ID: an agent's host, a rollout's fleet, or the name of a
+            person or token
         result: {type: string, enum: [success, failure]}
         details:
           type: object
           additionalProperties: true
         sourceIp: {type: string}
-        requestId: {type: string, description: The X-Request-Id of the answer}
+        requestId: {type: string, description: The X-Request-Id of the response}
         position:
           type: integer
           format: int64
-          description: In the chain of hashes, which an event joins within seconds
+          description: Position in the hash chain; assigned within seconds
         hash: {type: string}
     AgentEventList:
       type: object
@@ -2929,7 +2919,7 @@ components:
         nextBefore:
           type: integer
           format: int64
-          description: Value of before for the events that follow; 0 when these are the last
+          description: Pass as before to get the next page; 0 on the last page
     AgentEvent:
       type: object
       required: [id, agentId, time, type, severity, message]
@@ -2956,7 +2946,7 @@ components:
       type: object
       required: [total, fleets]
       properties:
-        total: {type: integer, format: int64, description: "Agents that match, also those left out"}
+        total: {type: integer, format: int64, description: "All matching agents, including those omitted"}
         fleets:
           type: array
           items: {$ref: "#/components/schemas/AgentHeatmapFleet"}
@@ -2972,7 +2962,7 @@ components:
         states: {type: array, items: {type: string}}
     AgentFacets:
       type: object
-      description: Values with their number of agents, the most common first
+      description: Values with their agent counts, most common first
       required:
         [total, status, health, kinds, versions, fleets, osTypes, siteTypes, countries, configSync,
          configProof, states, causes, updaters]
@@ -3021,7 +3011,7 @@ components:
         versionPolicy: {$ref: "#/components/schemas/RolloutPolicy"}
         issues:
           type: array
-          description: What is wrong with the fleet in the newest revision
+          description: The fleet's issues in the latest revision
           items: {$ref: "#/components/schemas/GitOpsIssue"}
     Fleet:
       type: object
@@ -3080,7 +3070,7 @@ components:
         agents: {$ref: "#/components/schemas/FleetCounts"}
         versions: {type: array, items: {$ref: "#/components/schemas/VersionCount"}}
         activeRollouts: {type: array, items: {$ref: "#/components/schemas/RolloutSummary"}}
-        behindLatest: {type: boolean, description: The target is older than the newest stable release}
+        behindLatest: {type: boolean, description: The target is older than the latest stable release}
         latestVersion: {type: string}
         versionTarget: {$ref: "#/components/schemas/FleetVersionTarget"}
     FleetCounts:
@@ -3098,11 +3088,11 @@ components:
         onTarget: {type: integer, format: int64}
         sync:
           type: array
-          description: Agents by every state of their configuration
+          description: Agent counts by configuration state
           items: {$ref: "#/components/schemas/FacetCount"}
         states:
           type: array
-          description: Agents by their state
+          description: Agent counts by state
           items: {$ref: "#/components/schemas/FacetCount"}
     ExecutorSummaryList:
       type: object
@@ -3126,8 +3116,8 @@ components:
         userId: {type: string, description: Who saved it}
         name: {type: string}
         page: {type: string, description: The list that it is for}
-        query: {type: string, description: The part of the page's address behind the question mark}
-        shared: {type: boolean, description: Everybody sees it}
+        query: {type: string, description: The page's query string}
+        shared: {type: boolean, description: Visible to everyone}
         createdAt: {type: string, format: date-time}
     SavedFilterRequest:
       type: object
@@ -3136,7 +3126,7 @@ components:
         name: {type: string, maxLength: 100}
         page: {type: string, enum: [agents, audit, rollouts]}
         query: {type: string, maxLength: 4000}
-        shared: {type: boolean, description: Let everybody see it; false when missing}
+        shared: {type: boolean, description: Share with everyone; defaults to false}
     MatchFleetsRequest:
       type: object
       properties:
@@ -3144,14 +3134,14 @@ components:
         attributes:
           type: object
           description: >-
-            Of an agent that need not exist, or in place of those that the agent reports;
-            labels.KEY is a label of its enrollment token
+            Attributes of a hypothetical agent, or overrides for a real one; labels.KEY is an enrollment
+            token label
           additionalProperties: {type: string, maxLength: 4096}
     MatchFleetsResponse:
       type: object
       required: [candidates, fleets]
       properties:
-        fleet: {type: string, description: The one that takes the agent}
+        fleet: {type: string, description: The fleet that the agent is assigned to}
         candidates:
           type: array
           items: {type: string}
@@ -3159,7 +3149,7 @@ components:
         fleets:
           type: array
           items: {$ref: "#/components/schemas/FleetVerdict"}
-        error: {type: string, description: Why no fleet takes the agent}
+        error: {type: string, description: Why the agent has no fleet}
         inventoryLabels:
           type: object
           additionalProperties: {type: string}
@@ -3181,10 +3171,10 @@ components:
         labels:
           type: object
           additionalProperties: {type: string}
-        parent: {type: string, description: The blueprint that it builds on}
-        fragments: {type: integer, description: How many it has itself}
-        usedBy: {type: array, items: {type: string}, description: Fleets that name it}
-        extendedBy: {type: array, items: {type: string}, description: Blueprints that build on it}
+        parent: {type: string, description: The parent blueprint}
+        fragments: {type: integer, description: Not counting inherited ones}
+        usedBy: {type: array, items: {type: string}, description: Fleets that use it}
+        extendedBy: {type: array, items: {type: string}, description: Blueprints that extend it}
         source: {$ref: "#/components/schemas/SourceRef"}
     BlueprintDetail:
       type: object
@@ -3201,10 +3191,10 @@ components:
         usedBy:
           type: array
           items: {type: string}
-          description: Fleets that name it, or a blueprint that builds on it
+          description: Fleets that use it, directly or through inheritance
         issues:
           type: array
-          description: What is wrong with the blueprint in the newest revision
+          description: The blueprint's issues in the latest revision
           items: {$ref: "#/components/schemas/GitOpsIssue"}
     BlueprintLayer:
       type: object
@@ -3233,12 +3223,12 @@ components:
         description: {type: string}
         required: {type: boolean}
         defaultValue: {type: string, description: As text; lists and maps as JSON}
-        allowed: {type: array, items: {type: string}, description: Empty accepts all}
+        allowed: {type: array, items: {type: string}, description: Empty allows any value}
         pattern: {type: string}
         min: {type: string}
         max: {type: string}
         fromAttribute: {type: string}
-        declaredBy: {type: string, description: The blueprint of the chain whose declaration counts}
+        declaredBy: {type: string, description: The blueprint in the chain whose declaration applies}
         source: {$ref: "#/components/schemas/SourceRef"}
     RenderRequest:
       type: object
@@ -3247,19 +3237,19 @@ components:
         attributes:
           type: object
           description: >-
-            Of an agent that need not exist, or in place of those that the agent reports;
-            labels.KEY is a label of its enrollment token
+            Attributes of a hypothetical agent, or overrides for a real one; labels.KEY is an enrollment
+            token label
           additionalProperties: {type: string, maxLength: 4096}
-        fleet: {type: string, description: Whose parameters count; empty for none}
+        fleet: {type: string, description: The fleet whose parameters apply; empty for none}
         parameters:
           type: object
-          description: Values that win over all others
+          description: Values that override all others
           additionalProperties: true
         validate:
           type: boolean
           description: >-
-            Whether components and their settings are checked against the collector of the agent;
-            true when missing. The structure is always checked.
+            Whether components and their settings are checked against the agent's collector; defaults to
+            true. The structure is always checked.
     RenderResponse:
       type: object
       required: [blueprint, layers, parameters, parameterSources, body, issues]
@@ -3272,11 +3262,11 @@ components:
           description: "What was merged: blueprints, and blueprint#fragment"
         parameters:
           type: object
-          description: Values by name; those that are secrets, or look like one, are [REDACTED]
+          description: Values by name; secrets and values that look like secrets are [REDACTED]
           additionalProperties: true
         parameterSources:
           type: object
-          description: "Who gave each value: default, fleet, attribute, inventory or override"
+          description: "Source of each value: default, fleet, attribute, inventory or override"
           additionalProperties: {type: string}
         hash: {type: string, description: SHA-256 of the body; missing when there is no configuration}
         body: {type: string, description: YAML; empty when there is no configuration}
@@ -3303,7 +3293,7 @@ components:
         parameters:
           type: array
           items: {type: string}
-          description: Names of those that it sets; explainAgent has the values
+          description: Names of the parameters that it sets; explainAgent has the values
         source: {$ref: "#/components/schemas/SourceRef"}
     ExecutorSummary:
       type: object
@@ -3312,7 +3302,7 @@ components:
         name: {type: string}
         type: {type: string, enum: [webhook, awx, gitops-pr]}
         description: {type: string}
-        target: {type: string, description: "Where it is called, without path and parameters"}
+        target: {type: string, description: "Its URL, without path or query"}
         source: {$ref: "#/components/schemas/SourceRef"}
         usedBy: {type: array, items: {type: string}, description: Fleets}
     ReleaseSummaryPage:
@@ -3336,35 +3326,35 @@ components:
         version: {type: string}
         prerelease: {type: boolean}
         publishedAt: {type: string, format: date-time}
-        isLatest: {type: boolean, description: The newest stable release that has files}
+        isLatest: {type: boolean, description: The latest stable release that has files}
         breakingCount: {type: integer, format: int64}
         deprecationCount: {type: integer, format: int64}
         changelogProblem:
           type: string
-          description: Why there may be more changes than are counted
-        platforms: {type: integer, description: Platforms that there is a program for}
+          description: Why the count may be incomplete
+        platforms: {type: integer, description: Platforms with a binary}
         completePlatforms:
           type: integer
-          description: Those whose checksum and signature are published, so that hosts can get it
+          description: Platforms with a published checksum and signature, which hosts can install
         detectedAt: {type: string, format: date-time}
-        acknowledgedBy: {type: string, description: Reference of a principal}
+        acknowledgedBy: {type: string, description: Principal reference}
         acknowledgedAt: {type: string, format: date-time}
     ReleaseSource:
       type: object
-      description: Where releases are looked for, and how that goes
+      description: The release source and its status
       required: [enabled, name]
       properties:
         enabled: {type: boolean, description: "False with `releases.enabled: false`"}
         name: {type: string, description: "A host with a repository, or a folder"}
-        checkedAt: {type: string, format: date-time, description: The last look}
-        succeededAt: {type: string, format: date-time, description: When the list was read last}
+        checkedAt: {type: string, format: date-time, description: Time of the last check}
+        succeededAt: {type: string, format: date-time, description: When the list was last fetched}
         failingSince: {type: string, format: date-time}
-        problem: {type: string, description: "Why the last look failed, and what to do"}
+        problem: {type: string, description: "Why the last check failed, and what to do"}
         nextCheckAt: {type: string, format: date-time}
         rateLimit: {$ref: "#/components/schemas/ReleaseRateLimit"}
     ReleaseRateLimit:
       type: object
-      description: How often the source may be asked in an hour, as it says itself
+      description: The hourly rate limit that the source reports
       required: [limit, remaining, resetAt]
       properties:
         limit: {type: integer, format: int64}
@@ -3381,7 +3371,7 @@ components:
           description: Fleets whose target is an older version, or whose collectors are older
           items: {$ref: "#/components/schemas/FleetBehind"}
         agentsBehind: {type: integer, format: int64, description: Collectors that run an older version}
-        gitopsSnippet: {type: string, description: YAML for a fleet that is to have this version}
+        gitopsSnippet: {type: string, description: YAML snippet that sets this version for a fleet}
         updatableFleets:
           type: array
           description: For each fleet behind, whether the version can be chosen in the UI
@@ -3392,7 +3382,7 @@ components:
       properties:
         fleet: {type: string}
         targetVersion: {type: string, description: Absent when versions are not managed or on hold}
-        source: {type: string, enum: [git, ui, hold, none], description: Who says which version}
+        source: {type: string, enum: [git, ui, hold, none], description: Where the target version comes from}
         agents: {type: integer, format: int64, description: Collectors that run an older version}
         file: {type: string, description: Where Git declares the fleet}
     UpdatableFleet:
@@ -3416,7 +3406,7 @@ components:
         tag: {type: string}
         publishedAt: {type: string, format: date-time}
         prerelease: {type: boolean}
-        htmlUrl: {type: string, description: Page for people}
+        htmlUrl: {type: string, description: Web page URL}
         breakingChanges:
           type: array
           items: {$ref: "#/components/schemas/ReleaseChange"}
@@ -3425,19 +3415,19 @@ components:
           items: {$ref: "#/components/schemas/ReleaseChange"}
         changelogProblem:
           type: string
-          description: Why there may be more changes than are listed
+          description: Why the list may be incomplete
         assets:
           type: array
           items: {$ref: "#/components/schemas/ReleaseAsset"}
         detectedAt: {type: string, format: date-time}
-        acknowledgedBy: {type: string, description: Reference of a principal}
+        acknowledgedBy: {type: string, description: Principal reference}
         acknowledgedByName: {type: string, description: Name of a person or token that still exists}
         acknowledgedAt: {type: string, format: date-time}
     ReleaseChange:
       type: object
       required: [version, component, text, issues, scope, agents, usedBy]
       properties:
-        version: {type: string, description: The release that it came with}
+        version: {type: string, description: The release that introduced it}
         component: {type: string, description: "As the changelog names it, such as receiver/filelog"}
         text: {type: string, description: "The first line says what changes; Markdown may follow"}
         issues:
@@ -3447,9 +3437,9 @@ components:
           type: string
           enum: [component, general, tool]
           description: |
-            component: about some components, usedBy says who has them; general: may concern every
-            collector; tool: about another program than the collector
-        agents: {type: integer, format: int64, description: Collectors that use what changes}
+            component: affects specific components, see usedBy; general: may affect any collector; tool:
+            affects a program other than the collector
+        agents: {type: integer, format: int64, description: Affected collectors}
         usedBy:
           type: array
           items: {$ref: "#/components/schemas/ComponentUse"}
@@ -3466,7 +3456,7 @@ components:
         fleet: {type: string}
         component: {type: string, description: "As the configurations name it, such as receiver/file_log"}
         agents: {type: integer, format: int64}
-        file: {type: string, description: Where Git has its settings}
+        file: {type: string, description: Where it is configured in Git}
         line: {type: integer}
     ReleaseAsset:
       type: object
@@ -3475,11 +3465,11 @@ components:
         name: {type: string}
         os: {type: string}
         arch: {type: string}
-        format: {type: string, description: "Such as tar.gz; empty for a bare program"}
+        format: {type: string, description: "Such as tar.gz; empty for a bare binary"}
         url: {type: string}
         size: {type: integer, format: int64}
         hasChecksum: {type: boolean}
-        hasSignature: {type: boolean, description: A Sigstore bundle is beside the file}
+        hasSignature: {type: boolean, description: The file has a Sigstore bundle}
     VersionComparison:
       type: object
       required: [distribution, from, to, versions, breakingChanges, deprecations, problems]
@@ -3487,7 +3477,7 @@ components:
         distribution: {type: string}
         from: {type: string}
         to: {type: string}
-        versions: {type: array, items: {type: string}, description: "Releases on the way, the newest first"}
+        versions: {type: array, items: {type: string}, description: "Releases in the range, newest first"}
         breakingChanges:
           type: array
           items: {$ref: "#/components/schemas/ReleaseChange"}
@@ -3511,15 +3501,15 @@ components:
       properties:
         name: {type: string}
         type: {type: string, enum: [webhook, teams, slack]}
-        target: {type: string, description: Scheme and host of the address; the rest is a secret}
+        target: {type: string, description: Scheme and host of the URL; the rest is a secret}
         events: {type: array, items: {type: string}, description: Names or patterns; empty for all}
         minSeverity: {type: string, enum: [info, warning, critical]}
         signed: {type: boolean, description: Messages carry a signature}
-        lastEvent: {type: string, description: What was sent or tried last}
+        lastEvent: {type: string, description: The last delivery or attempt}
         lastAt: {type: string, format: date-time}
-        succeededAt: {type: string, format: date-time, description: When the receiver took a message last}
+        succeededAt: {type: string, format: date-time, description: Time of the last successful delivery}
         failingSince: {type: string, format: date-time}
-        problem: {type: string, description: Why the last message was not taken}
+        problem: {type: string, description: Why the last delivery failed}
     FleetVersionOptions:
       type: object
       required: [fleet, distribution, allowed, target, executor, versionPolicy, options, platforms]
@@ -3528,10 +3518,10 @@ components:
         distribution: {type: string}
         allowed: {type: boolean, description: A version can be chosen now}
         notAllowedCode: {type: string, enum: [selection_disabled, no_executor, blocking_rollout]}
-        notAllowedReason: {type: string, description: "The same for people, with what to do"}
+        notAllowedReason: {type: string, description: "Human-readable explanation, with what to do"}
         target: {$ref: "#/components/schemas/FleetVersionTarget"}
         executor: {type: string, enum: [none, updater, webhook, awx, gitops-pr, manual]}
-        versionPolicy: {type: string, description: Rollout policy that a choice uses}
+        versionPolicy: {type: string, description: Rollout policy used for a chosen version}
         activeRollout: {$ref: "#/components/schemas/RolloutSummary"}
         options:
           type: array
@@ -3564,11 +3554,11 @@ components:
         breakingCount:
           type: integer
           format: int64
-          description: Known breaking changes between the present target and this version
+          description: Known breaking changes between the current target and this version
         breakingUsedCount:
           type: integer
           format: int64
-          description: Those of them that are about components of this fleet
+          description: Those that affect this fleet's components
         deprecationCount: {type: integer, format: int64}
     ArtifactPage:
       type: object
@@ -3600,14 +3590,14 @@ components:
       properties:
         agentId: {type: string, format: uuid}
         hostName: {type: string}
-        site: {type: string, description: site.id of the hosts that it is for}
+        site: {type: string, description: site.id of the hosts that it serves}
         url: {type: string, description: Where these hosts reach it}
         online: {type: boolean}
-        used: {type: boolean, description: Whether the label relay of its enrollment token and artifacts.relays let the hosts of the site use it}
+        used: {type: boolean, description: Whether its token's relay label and artifacts.relays allow the site's hosts to use it}
         heldBytes: {type: integer, format: int64}
         loadedBytes: {type: integer, format: int64, description: From the server since the relay started}
         servedBytes: {type: integer, format: int64, description: To hosts since the relay started}
-        savedBytes: {type: integer, format: int64, description: What did not have to cross the line to the server}
+        savedBytes: {type: integer, format: int64, description: Traffic to the server that was avoided}
         archives:
           type: array
           items: {$ref: "#/components/schemas/RelayedArchive"}
@@ -3617,7 +3607,7 @@ components:
       properties:
         sha256: {type: string}
         bytes: {type: integer, format: int64}
-        distribution: {type: string, description: Absent when the server does not know the archive any more}
+        distribution: {type: string, description: Absent if the server no longer knows the archive}
         version: {type: string}
         platform: {type: string, description: As in linux/amd64}
     PrefetchRequest:
@@ -3645,21 +3635,21 @@ components:
         sha256: {type: string}
         signatureVerified: {type: boolean}
         signatureIdentity: {type: string, description: The workflow that signed it}
-        verificationError: {type: string, description: Why what the source sent was refused}
+        verificationError: {type: string, description: Why the download was rejected}
         sourceUrl: {type: string}
         status: {type: string, enum: [pending, downloading, ready, failed]}
         error:
           type: string
           description: >-
-            Why it failed. One that is ready has an error when a replica without the file cannot fetch
-            it again.
+            Why it failed. A ready artifact has an error if a replica without the file cannot fetch it
+            again.
         createdAt: {type: string, format: date-time}
         updatedAt: {type: string, format: date-time}
         lastUsedAt: {type: string, format: date-time}
         fleets:
           type: array
           items: {type: string}
-          description: Fleets that are to have this version
+          description: Fleets that target this version
     PlatformCount:
       type: object
       required: [os, arch, agents]
@@ -3674,7 +3664,7 @@ components:
         version: {type: string, description: Absent when versions are not managed or on hold}
         source: {type: string, enum: [git, ui, hold, none]}
         gitVersion: {type: string, description: The target that Git declares}
-        selectionEnabled: {type: boolean, description: Git lets the UI choose}
+        selectionEnabled: {type: boolean, description: Git allows choosing the version in the UI}
         frame: {$ref: "#/components/schemas/VersionSelectionSpec"}
         selection: {$ref: "#/components/schemas/FleetVersionSelection"}
     VersionSelectionSpec:
@@ -3694,10 +3684,10 @@ components:
         fleet: {type: string}
         version: {type: string}
         state: {type: string, enum: [active, invalidated]}
-        stateReason: {type: string, description: Why it does not count any more}
+        stateReason: {type: string, description: Why it no longer applies}
         gitVersion: {type: string, description: Target in Git when it was chosen}
         gitCommit: {type: string}
-        selectedBy: {type: string, description: Reference of a principal}
+        selectedBy: {type: string, description: Principal reference}
         selectedByName: {type: string, description: 'Name of a person or token that still exists; only among the version options'}
         selectedAt: {type: string, format: date-time}
         reason: {type: string}
@@ -3719,7 +3709,7 @@ components:
         target: {$ref: "#/components/schemas/FleetVersionTarget"}
         planned: {type: boolean, description: The leader has planned the fleet with this choice}
         rolloutId: {type: string, format: uuid}
-        targets: {type: integer, description: Agents of that rollout}
+        targets: {type: integer, description: Agents in that rollout}
         message: {type: string}
     ClearVersionRequest:
       type: object
@@ -3731,7 +3721,7 @@ components:
       properties:
         state:
           type: string
-          description: syncing while a new revision is read and checked
+          description: syncing while a new revision is being fetched and validated
           enum: [never, ok, syncing, error]
         source: {type: string, description: "Where the repository is, without credentials"}
         branch: {type: string, description: Absent for a folder}
@@ -3739,37 +3729,36 @@ components:
         fileUrl:
           type: string
           description: |
-            Where people see a file on the web, with `{commit}` and `{path}`; absent when it is not
-            known
+            URL template for viewing a file, with `{commit}` and `{path}`; absent if unknown
         appliedCommit: {$ref: "#/components/schemas/GitOpsCommit"}
         appliedAt: {type: string, format: date-time}
         latestCommit: {$ref: "#/components/schemas/GitOpsCommit"}
         unconfirmedRevision:
-          {type: string, description: The newest revision when it waits for a confirmation}
+          {type: string, description: The latest revision if it is waiting for confirmation}
         lastSyncAt: {type: string, format: date-time}
         lastSuccessAt:
           type: string
           format: date-time
-          description: When the newest revision was last found to be the applied one
+          description: When a sync last confirmed that the latest revision is applied
         message: {type: string, description: Why the last sync failed; empty when it did not}
         issues:
           type: array
           items: {$ref: "#/components/schemas/GitOpsIssue"}
         objectCounts:
           type: object
-          description: Kind to the number of its objects in the active revision
+          description: Object counts by kind in the active revision
           additionalProperties: {type: integer}
     GitOpsCommit:
       type: object
       required: [sha, author, message, time]
       properties:
-        sha: {type: string, description: Of a folder a hash of its files}
+        sha: {type: string, description: "For a folder, a hash of its files"}
         author: {type: string, description: Empty for a folder}
         message: {type: string, description: Empty for a folder}
         time:
           type: string
           format: date-time
-          description: When it was committed; of a folder when it was first read
+          description: Commit time; for a folder, when it was first read
     GitOpsObjectRefList:
       type: object
       required: [items]
@@ -3794,24 +3783,24 @@ components:
       type: object
       description: Either a branch or files
       properties:
-        branch: {type: string, description: Of the repository that the server follows}
+        branch: {type: string, description: A branch of the configured repository}
         files:
           type: array
-          description: Every YAML file of the repository
+          description: Every YAML file in the repository
           items: {$ref: "#/components/schemas/GitOpsPlanFile"}
     GitOpsPlanFile:
       type: object
       required: [path, content]
       properties:
-        path: {type: string, description: "From the folder that the server reads, with forward slashes"}
+        path: {type: string, description: "Relative to the folder that the server reads, with forward slashes"}
         content: {type: string}
     GitOpsPlan:
       type: object
       required: [revision, valid, issues, removed, agents, changed, losses, fleets]
       properties:
         revision: {type: string}
-        base: {type: string, description: The revision that rules now}
-        valid: {type: boolean, description: "Whether the server would apply it; if not, only issues say more"}
+        base: {type: string, description: The active revision}
+        valid: {type: boolean, description: "Whether the server would apply it; if not, see issues"}
         issues:
           type: array
           items: {$ref: "#/components/schemas/GitOpsIssue"}
@@ -3820,13 +3809,13 @@ components:
           description: Why the revision would be held back until an administrator confirms it
         removed:
           type: array
-          description: Objects that are gone, such as Fleet/edge
+          description: Deleted objects, such as Fleet/edge
           items: {type: string}
-        agents: {type: integer, description: Agents that were looked at}
-        changed: {type: integer, description: Agents that get another configuration}
+        agents: {type: integer, description: Agents evaluated}
+        changed: {type: integer, description: Agents whose configuration changes}
         losses:
           type: array
-          description: Agents that lose their fleet or their configuration, the most first
+          description: Agents that lose their fleet or their configuration, largest group first
           items: {$ref: "#/components/schemas/GitOpsPlanLoss"}
         fleets:
           type: array
@@ -3850,13 +3839,13 @@ components:
       required: [name, agents, changed, atOnce, distinctChanges, changes]
       properties:
         name: {type: string}
-        agents: {type: integer, description: Its agents afterwards}
-        changed: {type: integer, description: Those that get another configuration}
+        agents: {type: integer, description: Its agents after the change}
+        changed: {type: integer, description: Agents whose configuration changes}
         atOnce:
           type: integer
           description: |
-            Those of them that get it without a rollout: they come from another fleet, have no
-            configuration yet, or missed a change that is over
+            Agents that change without a rollout: they come from another fleet, have no configuration yet,
+            or missed a finished rollout
         distinctChanges: {type: integer}
         changes:
           type: array
@@ -3874,23 +3863,23 @@ components:
           type: array
           items: {$ref: "#/components/schemas/GitOpsPlanWave"}
         estimate: {$ref: "#/components/schemas/RolloutEstimate"}
-        replaces: {type: string, format: uuid, description: A rollout that is under way and would end}
-        follows: {type: string, format: uuid, description: A rollout that is under way and comes first}
+        replaces: {type: string, format: uuid, description: A live rollout that would be replaced}
+        follows: {type: string, format: uuid, description: A live rollout that has to finish first}
     GitOpsPlanWave:
       type: object
       required: [name, agents, offline, requireApproval]
       properties:
         name: {type: string}
         agents: {type: integer}
-        offline: {type: integer, description: Those of them that are not connected now}
+        offline: {type: integer, description: How many of them are offline}
         requireApproval: {type: boolean}
     GitOpsPlanVersion:
       type: object
-      description: The collector version that the fleet is to have afterwards
+      description: The fleet's new target version
       required: [to, agents, executor]
       properties:
         to: {type: string}
-        agents: {type: integer, description: Collectors that run another one}
+        agents: {type: integer, description: Collectors running a different version}
         executor: {type: string}
     GitOpsIssue:
       type: object
@@ -3923,7 +3912,7 @@ components:
         commit: {$ref: "#/components/schemas/GitOpsCommit"}
         result:
           type: string
-          description: held_back waits for a confirmation
+          description: held_back means waiting for confirmation
           enum: [applied, unchanged, invalid, held_back, error]
         changedObjects: {type: array, items: {type: string}}
         errors: {type: integer}
@@ -3938,23 +3927,23 @@ components:
           items: {$ref: "#/components/schemas/ApiToken"}
     FleetScope:
       type: object
-      description: The fleets that somebody is limited to
+      description: The fleets that a person or token is limited to
       properties:
         sees:
           type: array
           items: {type: string, maxLength: 63}
-          description: Not there for all fleets
+          description: Absent means all fleets
         changes:
           type: array
           items: {type: string, maxLength: 63}
-          description: Those among them that may be changed; not there for all that are seen
+          description: The subset that may be changed; absent means all visible fleets
     ApiToken:
       type: object
       required: [id, name, displayPrefix, role, createdBy, createdAt]
       properties:
         id: {type: string}
         name: {type: string}
-        displayPrefix: {type: string, description: The beginning of the token}
+        displayPrefix: {type: string, description: The token's prefix}
         role: {type: string, enum: [viewer, operator, admin]}
         fleets: {$ref: "#/components/schemas/FleetScope"}
         createdBy: {type: string}
@@ -3969,7 +3958,7 @@ components:
         name: {type: string, maxLength: 100}
         role: {type: string, enum: [viewer, operator, admin]}
         fleets: {$ref: "#/components/schemas/FleetScope"}
-        expiresAt: {type: string, format: date-time, description: As late as possible without it}
+        expiresAt: {type: string, format: date-time, description: Defaults to the maximum lifetime}
     CreatedApiToken:
       type: object
       required: [token, secret]
@@ -3989,12 +3978,12 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        displayPrefix: {type: string, description: The beginning of the token}
+        displayPrefix: {type: string, description: The token's prefix}
         labels:
           type: object
-          description: What agents get that enroll with it
+          description: Assigned to agents that enroll with it
           additionalProperties: {type: string}
-        multiplex: {type: boolean, description: One connection may speak for many agents}
+        multiplex: {type: boolean, description: One connection may carry many agents}
         createdBy: {type: string}
         createdAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}
@@ -4004,7 +3993,7 @@ components:
         agents:
           type: integer
           format: int64
-          description: Agents that belong to it and cannot come with another one; their updaters do not count
+          description: Agents bound to this token, not counting their updaters
     EnrollmentTokenRequest:
       type: object
       required: [name]
@@ -4046,16 +4035,16 @@ components:
           enum:
             [pending, running, waiting_approval, paused, completed, failed, aborted, rolling_back,
              rolled_back, superseded]
-        statusReason: {type: string, description: "Why it has this status, for people"}
+        statusReason: {type: string, description: "Human-readable reason for the status"}
         fromRef:
           type: string
-          description: Revision or version before; absent when the agents did not have the same
-        toRef: {type: string, description: Revision of the repository or version of the collector}
+          description: Previous revision or version; absent if it differed between agents
+        toRef: {type: string, description: Repository revision or collector version}
         gitCommit: {type: string}
-        currentWave: {type: integer, description: Index of the wave that runs or is next}
+        currentWave: {type: integer, description: Index of the current or next wave}
         waveCount: {type: integer}
         counts: {$ref: "#/components/schemas/RolloutCounts"}
-        createdBy: {type: string, description: "Reference of a principal, or gitops"}
+        createdBy: {type: string, description: "Principal reference, or gitops"}
         origin: {type: string, enum: [gitops, ui]}
         requestReason: {type: string}
         createdAt: {type: string, format: date-time}
@@ -4063,7 +4052,7 @@ components:
         updatedAt: {type: string, format: date-time}
         finishedAt: {type: string, format: date-time}
         waiting:
-          description: Only what waits for a person; the rollout itself says the rest
+          description: Only waits that need a person; get the rollout for the rest
           $ref: "#/components/schemas/Waiting"
     Rollout:
       type: object
@@ -4086,22 +4075,22 @@ components:
           enum:
             [pending, running, waiting_approval, paused, completed, failed, aborted, rolling_back,
              rolled_back, superseded]
-        statusReason: {type: string, description: "Why it has this status, for people"}
+        statusReason: {type: string, description: "Human-readable reason for the status"}
         fromRef:
           type: string
-          description: Revision or version before; absent when the agents did not have the same
-        toRef: {type: string, description: Revision of the repository or version of the collector}
+          description: Previous revision or version; absent if it differed between agents
+        toRef: {type: string, description: Repository revision or collector version}
         gitCommit: {type: string}
         executor:
           type: string
-          description: Who changes the version; absent for configurations
+          description: The version executor; absent for configuration rollouts
           enum: [updater, webhook, awx, gitops-pr, manual]
-        currentWave: {type: integer, description: Index of the wave that runs or is next}
+        currentWave: {type: integer, description: Index of the current or next wave}
         waves:
           type: array
           items: {$ref: "#/components/schemas/RolloutWave"}
         counts: {$ref: "#/components/schemas/RolloutCounts"}
-        createdBy: {type: string, description: "Reference of a principal, or gitops"}
+        createdBy: {type: string, description: "Principal reference, or gitops"}
         createdByName: {type: string, description: Name of a person or token that still exists}
         origin: {type: string, enum: [gitops, ui]}
         requestReason: {type: string}
@@ -4117,18 +4106,18 @@ components:
           items: {$ref: "#/components/schemas/RolloutAction"}
     RolloutEstimate:
       type: object
-      description: When the rollout is over if no agent fails; there while it is live
+      description: Estimated finish if no agent fails; only for live rollouts
       required: [because]
       properties:
         earliestEnd:
           type: string
           format: date-time
-          description: When every agent is quick and approvals come at once
+          description: If every agent is fast and approvals are immediate
         latestEnd:
           type: string
           format: date-time
-          description: When every agent takes all its time; absent when people have to decide
-        because: {type: string, description: "What the times follow from, for people"}
+          description: If every agent takes the maximum time; absent when a person has to decide
+        because: {type: string, description: "Human-readable basis for the estimate"}
     RolloutCommit:
       type: object
       description: Where the change comes from in Git
@@ -4137,7 +4126,7 @@ components:
         sha: {type: string}
     RolloutCounts:
       type: object
-      description: How many agents are where; inProgress counts those that are verifying as well
+      description: Agent counts by status; inProgress includes verifying agents
       required:
         [total, pending, waitingWindow, inProgress, verifying, succeeded, failed, skipped,
          cancelled, rolledBack]
@@ -4153,7 +4142,7 @@ components:
         unhealthyBefore:
           type: integer
           description: |
-            Of the skipped ones those that were unhealthy before the change already; absent for none
+            Skipped agents that were already unhealthy before the change; absent if none
         cancelled: {type: integer}
         rolledBack: {type: integer}
     RolloutWave:
@@ -4166,13 +4155,13 @@ components:
           type: object
           description: As in the repository
           additionalProperties: true
-        percent: {type: integer, description: "Share of all agents that are changed after it"}
+        percent: {type: integer, description: "Cumulative percentage of agents changed after this wave"}
         count: {type: integer, description: The same as a number of agents}
         requireApproval: {type: boolean}
         status:
           type: string
           enum: [pending, waiting_approval, running, completed, failed, skipped]
-        approvedBy: {type: string, description: Reference of a principal}
+        approvedBy: {type: string, description: Principal reference}
         approvedByName: {type: string, description: Name of a person or token that still exists}
         approvedAt: {type: string, format: date-time}
         startedAt: {type: string, format: date-time}
@@ -4182,18 +4171,18 @@ components:
         waiting: {$ref: "#/components/schemas/Waiting"}
         checks:
           type: array
-          description: What has to hold before the next wave begins; absent without checks
+          description: Checks that must pass before the next wave starts; absent if there are none
           items: {$ref: "#/components/schemas/WaveCheck"}
     WaveCheck:
       type: object
-      description: Whether the telemetry of a wave is still what it was
+      description: A check on a wave's telemetry
       required: [name, kind, state, condition, passes, passesNeeded, text, samples]
       properties:
         name: {type: string, description: Unique in the wave}
         kind: {type: string, enum: [prometheus, pipeline]}
         state:
           type: string
-          description: Pending until the agents of the wave are ready; overridden when an operator went on without it
+          description: Pending until the wave's agents are ready; overridden if an operator skipped it
           enum: [pending, checking, passed, failed, overridden]
         condition: {type: string, description: "passWhen of the policy, such as value <= 0.1"}
         of:
@@ -4202,39 +4191,39 @@ components:
           enum: [value, before, ratio]
         comparison: {type: string, enum: ["<", "<=", ">", ">="]}
         threshold: {type: number}
-        query: {type: string, description: "As it was asked, with the hosts, cut after 500 characters"}
-        passes: {type: integer, description: Passes in a row}
+        query: {type: string, description: "The query as sent, with hosts filled in, truncated to 500 characters"}
+        passes: {type: integer, description: Consecutive passes}
         passesNeeded: {type: integer}
-        before: {type: number, description: What the query said when the wave began; absent while unknown}
-        nextAt: {type: string, format: date-time, description: When it is asked next}
-        timeoutAt: {type: string, format: date-time, description: From then on an answer that does not pass fails it}
+        before: {type: number, description: Query result when the wave started; absent while unknown}
+        nextAt: {type: string, format: date-time, description: Time of the next evaluation}
+        timeoutAt: {type: string, format: date-time, description: After this time a failing result fails the check}
         text: {type: string, description: "One sentence, such as 2 of 3 passes"}
         samples:
           type: array
-          description: The last 60 answers, the newest last
+          description: The last 60 results, oldest first
           items: {$ref: "#/components/schemas/CheckSample"}
     CheckSample:
       type: object
       required: [at, verdict]
       properties:
         at: {type: string, format: date-time}
-        value: {type: number, description: "What the query said; for pipeline the agents with new errors"}
+        value: {type: number, description: "Query result; for pipeline checks, the number of agents with new errors"}
         ratio: {type: number, description: Value divided by before}
         verdict:
           type: string
-          description: Only pass and fail are answers; error says that there was none
+          description: Only pass and fail are results; error means there was none
           enum: [pass, fail, no_data, error]
-        text: {type: string, description: What there is to say about it}
+        text: {type: string, description: Additional detail}
     RolloutThreshold:
       type: object
-      description: How near a wave is to the failures that stop the rollout
+      description: How close a wave is to its failure threshold
       required: [failed, allowed]
       properties:
-        failed: {type: integer, description: Failures that no operator took note of}
-        allowed: {type: integer, description: So many do not stop the rollout; one more does}
+        failed: {type: integer, description: Failures not yet acknowledged by an operator}
+        allowed: {type: integer, description: Failures tolerated; one more stops the rollout}
     Waiting:
       type: object
-      description: Why something does not move, as decided by the engine
+      description: Why something is waiting, as decided by the engine
       required: [code, text, since, next]
       properties:
         code:
@@ -4243,12 +4232,12 @@ components:
             [approval, window, freeze, offline, concurrency, site_limit, applying, health_wait,
              running_proof, reconnect, artifact, executor, merge, updater_offline, no_updater, wave,
              check, operator, outdated, leader, read_only]
-        text: {type: string, description: One sentence for people}
+        text: {type: string, description: One human-readable sentence}
         since: {type: string, format: date-time}
         until:
           type: string
           format: date-time
-          description: When the wait ends in any case; absent when only an event ends it
+          description: When the wait ends at the latest; absent when only an event ends it
         next: {type: string, description: "What ends the wait, or what happens then"}
     RolloutAction:
       type: object
@@ -4257,11 +4246,11 @@ components:
       properties:
         action:
           type: string
-          description: Last part of the path of the operation
+          description: Last segment of the operation's path
           enum: [pause, resume, abort, approve, rollback, retry-failed, override-freeze]
-        allowed: {type: boolean, description: "Whether the state permits it; the role is not looked at"}
+        allowed: {type: boolean, description: "Whether the state permits it; ignores the caller's role"}
         reason: {type: string, description: Why it is not allowed}
-        needsReason: {type: boolean, description: Whether it is refused without a reason of the operator}
+        needsReason: {type: boolean, description: Whether a reason is required}
         permission: {type: string}
     RolloutActionRequest:
       type: object
@@ -4269,7 +4258,7 @@ components:
         reason: {type: string, maxLength: 1000, description: For the timeline and the audit log}
         expectedStatus:
           type: string
-          description: The status that the operator saw; another one is a conflict
+          description: The status that the operator saw; a mismatch is a conflict
           enum:
             [pending, running, waiting_approval, paused, completed, failed, aborted, rolling_back,
              rolled_back, superseded]
@@ -4281,7 +4270,7 @@ components:
         reason: {type: string, maxLength: 1000, description: For the timeline and the audit log}
         expectedStatus:
           type: string
-          description: The status that the operator saw; another one is a conflict
+          description: The status that the operator saw; a mismatch is a conflict
           enum:
             [pending, running, waiting_approval, paused, completed, failed, aborted, rolling_back,
              rolled_back, superseded]
@@ -4308,21 +4297,21 @@ components:
           enum:
             [pending, waiting_window, in_progress, verifying, succeeded, failed, skipped, cancelled,
              rolled_back]
-        fromRef: {type: string, description: Hash of the configuration or version before}
-        toRef: {type: string, description: Hash of the configuration or version that it gets}
+        fromRef: {type: string, description: Previous configuration hash or version}
+        toRef: {type: string, description: Target configuration hash or version}
         attempts: {type: integer}
         startedAt: {type: string, format: date-time}
-        verifiedAt: {type: string, format: date-time, description: When the health wait began}
+        verifiedAt: {type: string, format: date-time, description: When the health wait started}
         finishedAt: {type: string, format: date-time}
-        reason: {type: string, description: "Code of why it has its status, such as offline"}
-        lastError: {type: string, description: What went wrong or holds it up}
-        executorRef: {type: string, description: Job or delivery of the executor}
+        reason: {type: string, description: "Reason code for the status, such as offline"}
+        lastError: {type: string, description: What went wrong or is blocking it}
+        executorRef: {type: string, description: The executor's job or delivery}
         updatedAt: {type: string, format: date-time}
         progress: {$ref: "#/components/schemas/RolloutProgress"}
         waiting: {$ref: "#/components/schemas/Waiting"}
     RolloutProgress:
       type: object
-      description: How far an agent got
+      description: An agent's progress
       required: [phase, source, attempt, updatedAt, steps]
       properties:
         phase:
@@ -4332,7 +4321,7 @@ components:
              rolling_back, health_wait, succeeded, failed, rolled_back, cancelled]
         source:
           type: string
-          description: Who tells the progress
+          description: Source of the progress report
           enum: [agent, updater, package_status, executor]
         fromVersion: {type: string}
         toVersion: {type: string}
@@ -4365,7 +4354,7 @@ components:
       properties:
         from: {type: string, format: date-time}
         to: {type: string, format: date-time, description: Seven days later}
-        at: {type: string, format: date-time, description: What start speaks of}
+        at: {type: string, format: date-time, description: The time that start refers to}
         items:
           type: array
           items: {$ref: "#/components/schemas/ZoneWindows"}
@@ -4375,15 +4364,15 @@ components:
       properties:
         policy: {type: string}
         fleets: {type: array, items: {type: string}}
-        timezone: {type: string, description: Name of the IANA database}
+        timezone: {type: string, description: IANA time zone}
         agents: {type: integer, format: int64, description: Agents of the fleets in this zone}
         waiting: {type: integer, description: Those that a rollout has not started yet}
         mayStart: {type: boolean, description: Whether they would start at that time}
-        obstacle: {type: string, description: "Why not, for people"}
+        obstacle: {type: string, description: "Human-readable reason why not"}
         next: {type: string, format: date-time, description: When they may start instead}
         days:
           type: array
-          description: The midnights of the zone
+          description: Midnights in this time zone
           items: {type: string, format: date-time}
         spans:
           type: array
@@ -4399,8 +4388,8 @@ components:
     RolloutPolicy:
       type: object
       description: |
-        A policy for rollouts of configurations, with every default filled in; the fields are those of
-        the repository
+        A configuration rollout policy, with every default filled in; the fields are the same as in the
+        repository
       required:
         [name, fleets, waves, maxConcurrent, differentPerson, healthWait, applyTimeout,
          offlineGracePeriod, requireRunningProof, failureThreshold, onFailure, timezoneAttribute, defaultTimezone,
@@ -4416,9 +4405,9 @@ components:
           $ref: "#/components/schemas/SourceRef"
         fleets: {type: array, items: {type: string}, description: Fleets whose configurations follow it}
         waves: {type: array, items: {type: object, additionalProperties: true}}
-        maxConcurrent: {type: integer, description: 0 for any number}
+        maxConcurrent: {type: integer, description: 0 means unlimited}
         maxConcurrentPer: {type: object, additionalProperties: true}
-        differentPerson: {type: boolean, description: Nobody may approve a change of their own}
+        differentPerson: {type: boolean, description: People cannot approve their own changes}
         healthWait: {type: string}
         applyTimeout: {type: string}
         offlineGracePeriod: {type: string}
@@ -4441,7 +4430,7 @@ components:
         offset: {type: integer}
     RolloutChange:
       type: object
-      description: What agents go from and to, with the number of them
+      description: A change and the number of agents it applies to
       required: [toRef, agents, exampleAgentId, diffLeftOut]
       properties:
         fromRef: {type: string, description: Hash of a configuration or a version; absent for none}
@@ -4451,16 +4440,16 @@ components:
         diff:
           type: string
           description: |
-            Both configurations compared line by line, as unified hunks; secrets are replaced by
-            markers that differ when the secrets do. Absent when a text is not stored any more
+            Unified diff of the two configurations; secrets are replaced by markers that differ when the
+            secrets do. Absent when a configuration is no longer stored
         diffLeftOut:
           type: boolean
           description: |
-            The changes before it in the answer were enough to compare; ask for this one alone with
-            offset and limit 1
+            Earlier changes in this response used up the diff budget; request this one alone with offset and
+            limit 1
     SignedStatement:
       type: object
-      description: An envelope as DSSE describes it
+      description: A DSSE envelope
       required: [payloadType, payload, signatures]
       properties:
         payloadType: {type: string, enum: [application/vnd.in-toto+json]}
@@ -4484,12 +4473,12 @@ components:
         rolloutId: {type: string, format: uuid}
         kind: {type: string, enum: [config, version]}
         fleetName: {type: string}
-        fromRef: {type: string, description: Revision or version before}
-        toRef: {type: string, description: Revision of the repository or version of the collector}
-        gitCommit: {type: string, description: Revision that asked for it}
-        status: {type: string, description: "How it ended, or where it stands"}
+        fromRef: {type: string, description: Previous revision or version}
+        toRef: {type: string, description: Repository revision or collector version}
+        gitCommit: {type: string, description: Revision that triggered it}
+        status: {type: string, description: "Final or current status"}
         statusReason: {type: string}
-        createdBy: {type: string, description: "Reference of a principal, or gitops"}
+        createdBy: {type: string, description: "Principal reference, or gitops"}
         createdByName: {type: string}
         origin: {type: string, enum: [gitops, ui]}
         requestReason: {type: string}
@@ -4508,7 +4497,7 @@ components:
           items: {$ref: "#/components/schemas/EvidenceArtifact"}
         decisions:
           type: array
-          description: What people decided, the oldest first
+          description: Operator decisions, oldest first
           items: {$ref: "#/components/schemas/EvidenceDecision"}
         hosts:
           type: array
@@ -4525,23 +4514,23 @@ components:
         approvedAt: {type: string, format: date-time}
         checks:
           type: array
-          description: What was asked, what came back and what followed; absent without checks
+          description: Check queries, results and outcomes; absent if there were no checks
           items: {$ref: "#/components/schemas/WaveCheck"}
     EvidenceChange:
       type: object
-      description: What agents went from and to
+      description: The changes applied to agents
       required: [toRef, agents, layers]
       properties:
-        fromRef: {type: string, description: "SHA-256 of the configuration before, or the version"}
+        fromRef: {type: string, description: "SHA-256 of the previous configuration, or the version"}
         toRef: {type: string, description: "SHA-256 of the configuration, or the version"}
         agents: {type: integer}
         layers:
           type: array
-          description: Blueprints and fragments that the configuration was made of
+          description: Blueprints and fragments that the configuration was built from
           items: {type: string}
     EvidenceArtifact:
       type: object
-      description: A file that hosts installed the version from, as far as this server has it
+      description: A file that hosts installed the version from, if this server has it
       required: [distribution, version, os, arch, sha256]
       properties:
         distribution: {type: string}
@@ -4558,7 +4547,7 @@ components:
         type: {type: string, description: "approved, paused, freeze_overridden and so on"}
         actor: {type: string}
         actorName: {type: string}
-        message: {type: string, description: "For people, with the reason that was given"}
+        message: {type: string, description: "Human-readable text, with the reason that was given"}
     EvidenceHost:
       type: object
       required: [agentId, wave, change, status, attempts]
@@ -4566,16 +4555,16 @@ components:
         agentId: {type: string, format: uuid}
         hostname: {type: string}
         wave: {type: integer, description: Index of its wave}
-        change: {type: integer, description: Index of what changed}
+        change: {type: integer, description: Index of the change}
         status: {type: string}
         reason: {type: string}
         attempts: {type: integer}
         offeredAt: {type: string, format: date-time}
-        appliedAt: {type: string, format: date-time, description: When the agent said that it has it}
+        appliedAt: {type: string, format: date-time, description: When the agent reported it as applied}
         finishedAt:
           type: string
           format: date-time
-          description: When it had proven healthy with it, or when it was clear that it would not
+          description: When it passed or failed the health wait
     RolloutEventPage:
       type: object
       required: [items, nextBefore]
@@ -4586,7 +4575,7 @@ components:
         nextBefore:
           type: integer
           format: int64
-          description: Value of before for the events that follow; 0 when these are the last
+          description: Pass as before to get the next page; 0 on the last page
     RolloutEvent:
       type: object
       required: [id, time, type, severity, message, actor]
@@ -4596,7 +4585,7 @@ components:
         type: {type: string, description: "created, started, paused, approved and so on"}
         severity: {type: string, enum: [info, warning, error]}
         message: {type: string}
-        actor: {type: string, description: "Reference of a principal, gitops or system"}
+        actor: {type: string, description: "Principal reference, gitops or system"}
         actorName: {type: string, description: Name of a person or token that still exists}
         wave: {type: integer}
         agentId: {type: string, format: uuid}
@@ -4615,7 +4604,7 @@ components:
             What the host would report: host.name, site.type, site.id, site.name, site.country,
             site.region, site.timezone and deployment.environment.name
           additionalProperties: {type: string}
-        fleet: {type: string, description: The fleet that is expected; another one is refused}
+        fleet: {type: string, description: The expected fleet; a mismatch is rejected}
         collectorVersion: {type: string, description: Such as 0.162.0}
     InstallPlan:
       type: object
@@ -4636,8 +4625,8 @@ components:
           type: string
           enum: [git, ui, rollout, request]
           description: |
-            Who says so: Git, a choice in the UI, the version that the fleet has before the rollout that
-            is under way, or the request
+            Source of the version: Git, a choice in the UI, the fleet's version before the live rollout, or
+            the request
     InstallPlanOpamp:
       type: object
       required: [endpoint]
@@ -4648,7 +4637,7 @@ components:
       required: [version, url, grant]
       properties:
         version: {type: string}
-        url: {type: string, description: "Beside it are the same URL with .sha256 and .sigstore.json"}
+        url: {type: string, description: "Append .sha256 or .sigstore.json for the checksum or signature"}
         grant: {type: string, format: password, description: Bearer token for these URLs}
     InstallPlanUpdater:
       type: object
@@ -4662,7 +4651,7 @@ components:
         source:
           type: string
           enum: [release, directory, none]
-          description: Where they come from; the folder is that of a development server
+          description: Where they come from; folder is only used by development servers
         version: {type: string}
         reason: {type: string, description: "Why there are none: local_build or no_bundle"}
         items: {type: array, items: {$ref: "#/components/schemas/InstallBundle"}}
@@ -4682,11 +4671,11 @@ components:
         variant:
           type: string
           description: |
-            token_inline: the token is part of the command. token_file: the command reads it from a file
-            of the host. lab: over plain http, on a development server only
+            token_inline: the token is part of the command. token_file: the command reads it from a file on
+            the host. lab: over plain http, on a development server only
           default: token_inline
-        platforms: {type: array, items: {type: string}, description: "Such as linux/amd64; all without it"}
-        fleet: {type: string, description: The fleet that is expected; the host is refused elsewhere}
+        platforms: {type: array, items: {type: string}, description: "Such as linux/amd64; defaults to all"}
+        fleet: {type: string, description: The expected fleet; a mismatch is rejected}
         attributes:
           type: object
           description: |
@@ -4695,7 +4684,7 @@ components:
           additionalProperties: {type: string}
         collectorVersion: {type: string}
         tokenFiles: {$ref: "#/components/schemas/InstallTokenFiles"}
-        caFile: {type: string, description: CA of the server in a PEM file of a Linux host}
+        caFile: {type: string, description: Path of the server's CA file (PEM) on a Linux host}
     InstallTokenFiles:
       type: object
       description: Paths on the hosts
@@ -4708,9 +4697,9 @@ components:
       properties:
         variant: {type: string, enum: [token_inline, token_file, lab]}
         server: {type: string, description: Where the hosts reach this server}
-        version: {type: string, description: Of the installer}
+        version: {type: string, description: Installer version}
         insecure: {type: boolean, description: Over plain http}
-        tokenPlaceholder: {type: string, description: Stands in the commands for the enrollment token}
+        tokenPlaceholder: {type: string, description: Placeholder for the enrollment token in the commands}
         commands: {type: array, items: {$ref: "#/components/schemas/InstallCommand"}}
     InstallCommand:
       type: object
@@ -4723,7 +4712,7 @@ components:
         tokenFile: {type: string}
     InstallCommandBundle:
       type: object
-      description: The archive that the command accepts, and no other
+      description: The only archive that the command accepts
       required: [name, sha256, size]
       properties:
         name: {type: string}

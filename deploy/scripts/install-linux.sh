@@ -57,7 +57,7 @@ main() {
   write_settings
   start_services
   if [ "$changes" = 0 ]; then
-    say "nothing to change: collector $collector_version is installed as asked"
+    say "nothing to change: collector $collector_version is already installed"
   elif [ "$dry_run" = 1 ]; then
     say "changed nothing, because of --dry-run"
   else

@@ -107,7 +107,7 @@ function Invoke-Program([string]$Code, [string]$Program, [string[]]$Arguments) {
     $ErrorActionPreference = 'Continue'
     $output = & $Program @Arguments 2>&1 | Out-String
     if ($LASTEXITCODE -ne 0) {
-        Stop-Install $Code "$Program ended with ${LASTEXITCODE}: $($output.Trim())"
+        Stop-Install $Code "$Program exited with ${LASTEXITCODE}: $($output.Trim())"
     }
     return $output
 }
@@ -125,18 +125,18 @@ function Assert-Option([string]$Name, [string]$Value, [string]$Pattern, [string]
 
 function Assert-Options {
     if ($null -ne $Unknown -and $Unknown.Count -gt 0) {
-        Stop-Install 'usage' 'there is a parameter that nobody knows; -Help lists them'
+        Stop-Install 'usage' 'unknown parameter; see -Help'
     }
     if ($Uninstall) {
         if ("$Server$TokenFile$OpampEndpoint" -ne '') {
-            Stop-Install 'option_conflict' '-Uninstall goes with -Purge, -Root and -DryRun only'
+            Stop-Install 'option_conflict' '-Uninstall can only be combined with -Purge, -Root and -DryRun'
         }
         return
     }
-    if ($Purge) { Stop-Install 'option_conflict' '-Purge goes with -Uninstall only' }
-    if ($TokenFile -eq '') { Stop-Install 'option_missing' '-TokenFile names the file with the enrollment token' }
-    if ($SiteType -eq '') { Stop-Install 'option_missing' '-SiteType says what kind of place this is, such as store' }
-    if ($SiteId -eq '') { Stop-Install 'option_missing' '-SiteId says which place this is, such as 0042' }
+    if ($Purge) { Stop-Install 'option_conflict' '-Purge requires -Uninstall' }
+    if ($TokenFile -eq '') { Stop-Install 'option_missing' '-TokenFile is required: the file with the enrollment token' }
+    if ($SiteType -eq '') { Stop-Install 'option_missing' '-SiteType is required: the kind of site, such as store' }
+    if ($SiteId -eq '') { Stop-Install 'option_missing' '-SiteId is required: the ID of this site, such as 0042' }
     if ($Server -ne '') { Assert-ServerOptions } else { Assert-ManualOptions }
     Assert-Values
 }
@@ -146,16 +146,16 @@ function Assert-ServerOptions {
         Stop-Install 'option_conflict' '-WithUpdater and -Updater... are decided by the fleet: leave them out with -Server'
     }
     if ("$ReleaseBaseUrl$SupervisorVersion" -ne '') {
-        Stop-Install 'option_conflict' '-ReleaseBaseUrl and -SupervisorVersion do not go with -Server, which has the files'
+        Stop-Install 'option_conflict' '-ReleaseBaseUrl and -SupervisorVersion cannot be used with -Server, which provides the files'
     }
     if ($VerifySignatures -eq 'skip') {
-        Stop-Install 'option_conflict' '-VerifySignatures skip does not go with -Server: its files are always verified'
+        Stop-Install 'option_conflict' '-VerifySignatures skip cannot be used with -Server: its files are always verified'
     }
     if ($CollectorVersion -eq 'latest') {
-        Stop-Install 'option_conflict' '-CollectorVersion latest does not go with -Server: the fleet has a version'
+        Stop-Install 'option_conflict' '-CollectorVersion latest cannot be used with -Server: the fleet sets the version'
     }
     if ($Server.StartsWith('http://') -and -not $Insecure) {
-        Stop-Install 'https_required' '-Server has to begin with https://, because the enrollment token goes there'
+        Stop-Install 'https_required' '-Server must start with https://, because the enrollment token is sent there'
     }
     $script:Server = $Server.TrimEnd('/')
     Assert-Option 'Server' $script:Server "https?://$AuthorityPattern" 'https://HOST[:PORT] without a path'
@@ -165,13 +165,13 @@ function Assert-ServerOptions {
 
 function Assert-ManualOptions {
     if ($OpampEndpoint -eq '') {
-        Stop-Install 'option_missing' 'name the server: -Server URL, or -OpampEndpoint URL without its help'
+        Stop-Install 'option_missing' 'specify -Server URL, or -OpampEndpoint URL for a manual install'
     }
     if ("$Fleet$PlanWait" -ne '') { Stop-Install 'option_conflict' '-Fleet and -PlanWait need -Server' }
     $script:PlanWait = '900'
     if ($ReleaseBaseUrl -eq '') { $script:ReleaseBaseUrl = "$Releases/download" }
     if ($script:ReleaseBaseUrl.StartsWith('http://') -and -not $Insecure) {
-        Stop-Install 'https_required' '-ReleaseBaseUrl has to begin with https://'
+        Stop-Install 'https_required' '-ReleaseBaseUrl must start with https://'
     }
     Assert-Option 'ReleaseBaseUrl' $script:ReleaseBaseUrl "https?://$AuthorityPattern($PathPattern)?" 'a URL'
     Assert-Option 'VerifySignatures' $VerifySignatures 'require|skip' 'require or skip'
@@ -181,7 +181,7 @@ function Assert-Values {
     $name = '[A-Za-z0-9][A-Za-z0-9._-]'
     $words = '[A-Za-z0-9]([A-Za-z0-9 .,:/@+()#%=~-]{0,98}[A-Za-z0-9.,:/@+()#%=~-])?'
     if ($OpampEndpoint -match '^(ws|http)://' -and -not $Insecure) {
-        Stop-Install 'https_required' '-OpampEndpoint has to begin with wss://, because the enrollment token goes there'
+        Stop-Install 'https_required' '-OpampEndpoint must start with wss://, because the enrollment token is sent there'
     }
     Assert-Option 'OpampEndpoint' $OpampEndpoint "wss?://$AuthorityPattern$PathPattern" 'wss://HOST[:PORT]/v1/opamp'
     Assert-Option 'CollectorVersion' $CollectorVersion "latest|$VersionPattern" 'a version such as 0.161.0'
@@ -208,7 +208,7 @@ function Read-Token {
         Stop-Install 'option_missing' "$TokenFile has no enrollment token in its first line"
     }
     if (-not (Test-Text $token '[A-Za-z0-9_.~+/=-]+')) {
-        Stop-Install 'option_invalid' "the first line of $TokenFile is no enrollment token"
+        Stop-Install 'option_invalid' "the first line of $TokenFile is not an enrollment token"
     }
     return $token
 }
@@ -227,7 +227,7 @@ function Assert-Host {
     foreach ($name in @('otelcol-supervisor', 'myriarch-updater')) {
         $service = Get-ItemProperty -Path "HKLM:\SYSTEM\CurrentControlSet\Services\$name" -ErrorAction SilentlyContinue
         if ($null -ne $service -and "$($service.ImagePath)" -notlike "*$ProgramHome*") {
-            Stop-Install 'conflicting_install' "the service $name was not made by this installer: remove it first"
+            Stop-Install 'conflicting_install' "the service $name was not created by this installer: remove it first"
         }
     }
     if ($Uninstall) { return }
@@ -255,7 +255,7 @@ function Assert-Private([string]$Folder) {
             $trusted -notcontains $_.IdentityReference.Value -and $_.IdentityReference.Value -ne 'S-1-3-0'
         })
     if ($trusted -notcontains $owner -or $others.Count -gt 0) {
-        Stop-Install 'directory_unsafe' "others than administrators can change ${Folder}: unpack the archive below %ProgramFiles%"
+        Stop-Install 'directory_unsafe' "non-administrators can change ${Folder}: unpack the archive under %ProgramFiles%"
     }
 }
 
@@ -376,26 +376,26 @@ function Get-Plan([string]$Token) {
         if ($answer.Status -eq 200) { return Read-Plan ([System.IO.File]::ReadAllBytes($file)) }
         if (@(301, 302, 307, 308) -contains $answer.Status) {
             $redirects++
-            if ($redirects -gt 3) { Stop-Install 'plan_invalid' "$Server redirects again and again" }
+            if ($redirects -gt 3) { Stop-Install 'plan_invalid' "$Server redirects too many times" }
             $url = Get-Redirect $answer.Location
             continue
         }
         if (@(0, 408, 500, 502, 504) -contains $answer.Status) {
             $tries++
             if ($tries -ge 3 -and $passed -ge [Math]::Min(8, $wait)) {
-                Stop-Install 'plan_failed' "$Server gives no answer: $($answer.Status) $($answer.Reason)"
+                Stop-Install 'plan_failed' "$Server is not responding: $($answer.Status) $($answer.Reason)"
             }
         } elseif ($answer.Status -eq 503 -and (Get-ProblemCode $file) -eq 'preparing') {
             $pause = 10
             if (Test-Text $answer.RetryAfter '[0-9]{1,4}') { $pause = [Math]::Max(1, [Math]::Min(60, [int]$answer.RetryAfter)) }
             if ($passed + $pause -gt $wait) {
-                Stop-Install 'plan_unavailable' "$Server still prepares the files after $passed seconds; run the same command again later"
+                Stop-Install 'plan_unavailable' "$Server is still preparing the files after $passed seconds; run the same command again later"
             }
-            Write-Host "the server prepares the files, next question in $pause seconds"
+            Write-Host "the server is preparing the files, retrying in $pause seconds"
         } elseif (@(503, 429) -contains $answer.Status) {
-            Stop-Install 'plan_unavailable' "$Server cannot answer now; try again in a minute"
+            Stop-Install 'plan_unavailable' "$Server is unavailable; try again in a minute"
         } elseif ($answer.Status -eq -1) {
-            Stop-Install 'plan_invalid' "$Server answers with more than a plan can have"
+            Stop-Install 'plan_invalid' "$Server sent a response that is too large for a plan"
         } else {
             $code = Get-ProblemCode $file
             if ($code -eq '') { $code = "http_$($answer.Status)" }
@@ -432,18 +432,18 @@ function Get-ProblemCode([string]$File) {
 }
 
 function Stop-Plan([string]$Problem) {
-    Stop-Install 'plan_invalid' "the plan of $Server $Problem; nothing was installed"
+    Stop-Install 'plan_invalid' "the plan from $Server $Problem; nothing was installed"
 }
 
 # Reads a plan by the rules of the server's own reader (PlanText). It is data: nothing in it is run.
 function Read-Plan([byte[]]$Bytes) {
-    if ($Bytes.Length -eq 0 -or $Bytes.Length -gt $MostPlanBytes) { Stop-Plan 'has a length that no plan has' }
+    if ($Bytes.Length -eq 0 -or $Bytes.Length -gt $MostPlanBytes) { Stop-Plan 'has an invalid length' }
     $allowed = New-Object bool[] 256
     foreach ($character in "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._:/@+=-[]`n".ToCharArray()) {
         $allowed[[int]$character] = $true
     }
     foreach ($byte in $Bytes) {
-        if (-not $allowed[$byte]) { Stop-Plan 'has characters that no plan has' }
+        if (-not $allowed[$byte]) { Stop-Plan 'contains invalid characters' }
     }
     if ($Bytes[$Bytes.Length - 1] -ne 10) { Stop-Plan 'ends in the middle of a line' }
     $grant = 'myrd_[A-Za-z0-9_-]{32,400}'
@@ -463,15 +463,15 @@ function Read-Plan([byte[]]$Bytes) {
     $plan = New-Object System.Collections.Hashtable ([System.StringComparer]::Ordinal)
     $lines = [System.Text.Encoding]::ASCII.GetString($Bytes, 0, $Bytes.Length - 1).Split([char]10)
     if ($lines.Count -gt 64) { Stop-Plan 'has too many lines' }
-    if ($lines[0] -cne 'format=1') { Stop-Plan 'has a format that this installer does not know' }
+    if ($lines[0] -cne 'format=1') { Stop-Plan 'has a format that this installer does not support' }
     foreach ($line in $lines) {
         $at = $line.IndexOf('=')
         if ($at -lt 1) { Stop-Plan 'has a line without a value' }
         $key = $line.Substring(0, $at)
         $value = $line.Substring($at + 1)
         if (-not $patterns.ContainsKey($key)) { Stop-Plan 'has a line with an unknown key' }
-        if ($plan.ContainsKey($key)) { Stop-Plan 'has two lines of one key' }
-        if (-not (Test-Text $value $patterns[$key])) { Stop-Plan "has a value of $key that it cannot have" }
+        if ($plan.ContainsKey($key)) { Stop-Plan 'has a duplicate key' }
+        if (-not (Test-Text $value $patterns[$key])) { Stop-Plan "has an invalid value for $key" }
         $plan[$key] = $value
     }
     if ($plan.Count -ne $patterns.Count) { Stop-Plan 'lacks a value' }
@@ -489,16 +489,16 @@ function Assert-Plan($Plan) {
     foreach ($key in $names.Keys) {
         if ((Get-Origin $Plan[$key]) -ne $own) { Stop-Plan 'names a file on another server' }
         if (-not $Plan[$key].EndsWith('/' + $names[$key], [System.StringComparison]::Ordinal)) {
-            Stop-Plan "names another file than $($names[$key])"
+            Stop-Plan "names a file other than $($names[$key])"
         }
     }
     # The same scheme in the words of HTTP, so that the usual ports are compared as well.
     if ((Get-Origin ($Plan['opamp.endpoint'] -replace '^ws', 'http')) -ne $own) {
-        Stop-Plan 'sends the agents of this host to another server; -OpampEndpoint names one that you trust'
+        Stop-Plan 'points the agents on this host to another server; if you trust it, pass it in -OpampEndpoint'
     }
-    if ($Fleet -ne '' -and $Plan['fleet'] -cne $Fleet) { Stop-Plan "is for another fleet than $Fleet" }
+    if ($Fleet -ne '' -and $Plan['fleet'] -cne $Fleet) { Stop-Plan "is for a fleet other than $Fleet" }
     if ($CollectorVersion -ne '' -and $Plan['collector.version'] -cne $CollectorVersion) {
-        Stop-Plan "has another collector than $CollectorVersion"
+        Stop-Plan "has a collector version other than $CollectorVersion"
     }
 }
 
@@ -517,7 +517,7 @@ function Copy-Updater {
     $links = @(Get-ChildItem -LiteralPath $UpdaterSource -Recurse -Force | Where-Object {
             $_.Attributes -band [System.IO.FileAttributes]::ReparsePoint
         })
-    if ($links.Count -gt 0) { Stop-Install 'archive_invalid' "$UpdaterSource has links: unpack the archive anew" }
+    if ($links.Count -gt 0) { Stop-Install 'archive_invalid' "$UpdaterSource contains links: unpack the archive again" }
     $copy = Join-Path $Work 'myriarch-updater'
     Copy-Item -LiteralPath $UpdaterSource -Destination $copy -Recurse
     $listed = 0
@@ -526,12 +526,12 @@ function Copy-Updater {
         $listed++
         $file = Join-Path $Work $line.Substring(66)
         if (-not (Test-Path -LiteralPath $file -PathType Leaf) -or (Get-Hash $file) -ne $line.Substring(0, 64)) {
-            Stop-Install 'checksum_mismatch' "$UpdaterSource is not what $manifest lists: unpack the archive anew"
+            Stop-Install 'checksum_mismatch' "$UpdaterSource does not match $manifest: unpack the archive again"
         }
     }
     $files = @(Get-ChildItem -LiteralPath $copy -Recurse -Force | Where-Object { -not $_.PSIsContainer })
     if ($listed -eq 0 -or $files.Count -ne $listed) {
-        Stop-Install 'checksum_mismatch' "$UpdaterSource has more files than $manifest lists: unpack the archive anew"
+        Stop-Install 'checksum_mismatch' "$UpdaterSource has more files than $manifest lists: unpack the archive again"
     }
     return $copy
 }
@@ -552,7 +552,7 @@ function Get-File([string]$Url, [string]$Grant, [string]$File, [long]$Limit) {
         if ($answer.Status -gt 0 -and $answer.Status -lt 500 -and @(408, 429) -notcontains $answer.Status) { break }
         Start-Sleep -Seconds (2 * $try)
     }
-    Stop-Install 'download_failed' "$(Split-Path -Leaf $File) did not arrive: $($answer.Status) $($answer.Reason)"
+    Stop-Install 'download_failed' "$(Split-Path -Leaf $File) could not be downloaded: $($answer.Status) $($answer.Reason)"
 }
 
 # Returns the path of a file whose hash and signature are right. The identity is put together here: no
@@ -566,7 +566,7 @@ function Get-Package([string]$Url, [string]$Grant, [string]$Version, [string]$Wo
     $expected = ([System.IO.File]::ReadAllText("$file.sha256") -split '\s')[0].ToLowerInvariant()
     $actual = Get-Hash $file
     if ($expected -ne $actual) {
-        Stop-Install 'checksum_mismatch' "$name has the SHA-256 $actual, which is not that of its .sha256 file; it was deleted"
+        Stop-Install 'checksum_mismatch' "$name has the SHA-256 $actual, which does not match its .sha256 file; it was deleted"
     }
     if ($VerifySignatures -eq 'skip') { return $file }
     Get-File "$Url.sigstore.json" $Grant "$file.sigstore.json" 1048576
@@ -629,11 +629,11 @@ function Install-Collector($Chosen) {
     $program = Join-Path $staging 'otelcol-contrib.exe'
     $item = Get-Item -LiteralPath $program -Force
     if ($item.PSIsContainer -or $item.Attributes -band [System.IO.FileAttributes]::ReparsePoint) {
-        Stop-Install 'archive_invalid' 'the otelcol-contrib.exe of the archive is no regular file'
+        Stop-Install 'archive_invalid' 'the otelcol-contrib.exe in the archive is not a regular file'
     }
     $says = Invoke-Program 'archive_invalid' $program @('--version')
     if (($says -split '\s') -notcontains $version) {
-        Stop-Install 'archive_invalid' "the collector does not say that it is $version"
+        Stop-Install 'archive_invalid' "the collector does not report version $version"
     }
     Invoke-Change "install collector $version" {
         Set-Marker $staging $program $version (Get-Hash $archive) $before
@@ -661,7 +661,7 @@ function Install-Supervisor($Chosen) {
         Set-Marker $SupervisorHome $SupervisorProgram $version '' ''
     }
     if (-not (Test-Path -LiteralPath $SupervisorProgram -PathType Leaf)) {
-        Stop-Install 'supervisor_missing' "$SupervisorProgram is not there"
+        Stop-Install 'supervisor_missing' "$SupervisorProgram is missing"
     }
 }
 
@@ -806,7 +806,7 @@ function Close-RegistryKey([string]$Key) {
         }
         Set-Acl -Path $Key -AclObject $acl
     } catch {
-        Stop-Install 'acl_failed' "$Key cannot be closed to other users"
+        Stop-Install 'acl_failed' "cannot restrict access to $Key"
     }
 }
 
@@ -818,7 +818,7 @@ function Start-OwnService([string]$Name, [bool]$Changed) {
         try {
             Restart-Service -Name $Name -Force
         } catch {
-            Stop-Install 'service_failed' "$Name does not start; the supervisor says why in the event log, the updater in $Settings\updater.log"
+            Stop-Install 'service_failed' "$Name failed to start; the supervisor logs to the event log, the updater to $Settings\updater.log"
         }
     }
 }
@@ -894,7 +894,7 @@ function Install-Everything {
     if ($updater) { Install-Updater }
     Set-Settings $chosen $endpoint $token $updater
     if ($Root -eq '') { Enable-Services $token $updater }
-    if ($Changes -eq 0) { Write-Output "nothing to change: collector $($chosen['collector.version']) is installed as asked" }
+    if ($Changes -eq 0) { Write-Output "nothing to change: collector $($chosen['collector.version']) is already installed" }
 }
 
 function Enable-Services([string]$Token, [bool]$Updater) {

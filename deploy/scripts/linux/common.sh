@@ -67,5 +67,5 @@ clean_up() {
   # It is there for the work folder alone when nothing was installed.
   [ "$dry_run" = 1 ] || rmdir "$root/opt/myriarch" 2>/dev/null || :
   [ "$status" = 0 ] || [ "$explained" = 1 ] ||
-    fail installer_failed "stopped in the middle (status $status); run the same command again"
+    fail installer_failed "stopped partway through (status $status); run the same command again"
 }

@@ -22,7 +22,7 @@ check_host() {
   case $(uname -m) in
     x86_64) architecture=amd64 ;;
     aarch64 | arm64) architecture=arm64 ;;
-    *) fail option_invalid "there is no supervisor for the machine $(uname -m)" ;;
+    *) fail option_invalid "there is no supervisor for the architecture $(uname -m)" ;;
   esac
   check_conflicts
   [ -n "$root" ] || check_folders / /opt /opt/myriarch /etc /etc/myriarch /var /var/lib
@@ -40,7 +40,7 @@ check_conflicts() {
   for unit in $UNITS; do
     for file in "$units/$unit" "$root/usr/lib/systemd/system/$unit" "$root/lib/systemd/system/$unit"; do
       [ ! -e "$file" ] || grep -q '^X-Myriarch=yes$' "$file" ||
-        fail conflicting_install "$file was not made by this installer: remove that service first"
+        fail conflicting_install "$file was not created by this installer: remove that service first"
     done
   done
 }
@@ -52,7 +52,7 @@ check_folders() {
   for folder in "$@"; do
     [ ! -e "$folder" ] ||
       [ -z "$(find -H "$folder" -maxdepth 0 \( ! -user 0 -o -perm -0002 -o -perm -0020 ! -group 0 \))" ] ||
-      fail directory_unsafe "others than root can change $folder: chown root and chmod go-w it"
+      fail directory_unsafe "users other than root can change $folder: chown root and chmod go-w it"
   done
 }
 
@@ -68,7 +68,7 @@ make_work_folder() {
     # What a run has left that was killed: hundreds of megabytes, and the token.
     [ ! -d "$home" ] || find "$home" -maxdepth 1 -name '.install.*' -mmin +2880 -exec rm -rf {} +
     mkdir -p "$home" && work=$(mktemp -d "$home/.install.XXXXXX")
-  fi || fail directory_unsafe "a work folder cannot be made in $home"
+  fi || fail directory_unsafe "cannot create a work folder in $home"
 }
 
 prepare_host() {
@@ -227,7 +227,7 @@ start_service() {
 }
 
 begin() {
-  systemctl "$2" "$1" || fail service_failed "$1 does not start; journalctl -u $1 says why"
+  systemctl "$2" "$1" || fail service_failed "$1 failed to start; see journalctl -u $1"
 }
 
 # The supervisor says that it is well once it has started the collector.
@@ -236,10 +236,10 @@ await_health() {
   until curl -q -fsS --noproxy '*' -m 2 -o "$work/health" http://127.0.0.1:13134/health 2>/dev/null; do
     second=$((second + 1))
     [ "$second" -lt 60 ] ||
-      fail service_failed "otelcol-supervisor is not healthy after a minute; journalctl -u otelcol-supervisor says why"
+      fail service_failed "otelcol-supervisor is not healthy after a minute; see journalctl -u otelcol-supervisor"
     sleep 1
   done
-  say "the supervisor runs"
+  say "the supervisor is running"
 }
 
 remove_everything() {

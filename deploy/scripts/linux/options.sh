@@ -9,16 +9,16 @@ install-linux.sh --uninstall [--purge]
 
 With a server, which says what to install and has the files:
   --server URL               https://HOST[:PORT]
-  --fleet NAME               stop when the host would come into another fleet
+  --fleet NAME               fail if the host would join a different fleet
   --collector-version V      a version that the fleet allows
   --plan-wait SECONDS        how long the server may take to prepare the files (900)
-  --opamp-endpoint URL       another address for the agents than the one that the server names
+  --opamp-endpoint URL       overrides the OpAMP endpoint that the server provides
   --insecure                 allow http, in a lab
 
 Without one, from the releases of OpenTelemetry or a mirror:
   --opamp-endpoint URL       wss://HOST[:PORT]/v1/opamp
   --collector-version V      such as 0.161.0, or latest
-  --supervisor-version V     (that of the collector)
+  --supervisor-version V     defaults to the collector version
   --release-base-url URL     a mirror: https://…, or file:///FOLDER
   --verify-signatures HOW    require (default) or skip
   --with-updater             install the updater, which changes versions when the server asks
@@ -26,13 +26,13 @@ Without one, from the releases of OpenTelemetry or a mirror:
 
 The host:
   --token-file FILE          holds the enrollment token and nothing else
-  --ca-file FILE             PEM with the authority of the server's certificate
+  --ca-file FILE             CA of the server's certificate (PEM)
   --site-type, --site-id     required; --site-name, --site-country, --site-region, --site-timezone,
-                             --environment: what the collector reports about its place
+                             --environment: what the collector reports about its site
   --trusted-root FILE        trusted_root.json of another Sigstore
-  --verifier FOLDER          the folder myriarch-updater, when it is not beside this installer
+  --verifier FOLDER          the myriarch-updater folder, if it is not next to this installer
 
-  --dry-run                  say every change and make none
+  --dry-run                  show changes without making them
   --root FOLDER              install into a folder, for images; touches no accounts and no services
   --no-start                 install, but start nothing
   --uninstall                remove programs and services; --purge removes settings and data too
@@ -68,7 +68,7 @@ read_options() {
         set_option "$1" "$2"
         shift
         ;;
-      *) fail usage "there is no option ${1%%=*}; --help lists them" ;;
+      *) fail usage "unknown option ${1%%=*}; see --help" ;;
     esac
     shift
   done
@@ -124,13 +124,13 @@ check_options() {
   root=${root%/}
   if [ "$uninstall" = 1 ]; then
     [ -z "$server$token_file$opamp_endpoint" ] ||
-      fail option_conflict "--uninstall goes with --purge, --root and --dry-run only"
+      fail option_conflict "--uninstall can only be combined with --purge, --root and --dry-run"
     return
   fi
-  [ "$purge" = 0 ] || fail option_conflict "--purge goes with --uninstall only"
-  [ -n "$token_file" ] || fail option_missing "--token-file names the file with the enrollment token"
-  [ -n "$site_type" ] || fail option_missing "--site-type says what kind of place this is, such as store"
-  [ -n "$site_id" ] || fail option_missing "--site-id says which place this is, such as 0042"
+  [ "$purge" = 0 ] || fail option_conflict "--purge requires --uninstall"
+  [ -n "$token_file" ] || fail option_missing "--token-file is required: the file with the enrollment token"
+  [ -n "$site_type" ] || fail option_missing "--site-type is required: the kind of site, such as store"
+  [ -n "$site_id" ] || fail option_missing "--site-id is required: the ID of this site, such as 0042"
   if [ -n "$server" ]; then check_server_options; else check_manual_options; fi
   check_values
 }
@@ -139,15 +139,15 @@ check_server_options() {
   [ "$with_updater$allow_downgrade$minimum_version" = 0false ] ||
     fail option_conflict "--with-updater and --updater-… are decided by the fleet: leave them out with --server"
   [ -z "$release_base_url$supervisor_version" ] ||
-    fail option_conflict "--release-base-url and --supervisor-version do not go with --server, which has the files"
+    fail option_conflict "--release-base-url and --supervisor-version cannot be used with --server, which provides the files"
   [ "$verify_signatures" != skip ] ||
-    fail option_conflict "--verify-signatures skip does not go with --server: its files are always verified"
+    fail option_conflict "--verify-signatures skip cannot be used with --server: its files are always verified"
   [ "$collector_version" != latest ] ||
-    fail option_conflict "--collector-version latest does not go with --server: the fleet has a version"
+    fail option_conflict "--collector-version latest cannot be used with --server: the fleet sets the version"
   case $server in
     http://*)
       [ "$insecure" = 1 ] ||
-        fail https_required "--server has to begin with https://, because the enrollment token goes there"
+        fail https_required "--server must start with https://, because the enrollment token is sent there"
       ;;
   esac
   require --server "$server" "https?://$AUTHORITY" "https://HOST[:PORT] without a path"
@@ -156,12 +156,12 @@ check_server_options() {
 
 check_manual_options() {
   [ -n "$opamp_endpoint" ] ||
-    fail option_missing "name the server: --server URL, or --opamp-endpoint URL without its help"
+    fail option_missing "specify --server URL, or --opamp-endpoint URL for a manual install"
   [ -z "$fleet$plan_wait" ] || fail option_conflict "--fleet and --plan-wait need --server"
   plan_wait=900
   : "${release_base_url:=$RELEASES/download}"
   case $release_base_url in
-    http://*) [ "$insecure" = 1 ] || fail https_required "--release-base-url has to begin with https:// or file://" ;;
+    http://*) [ "$insecure" = 1 ] || fail https_required "--release-base-url must start with https:// or file://" ;;
   esac
   require --release-base-url "$release_base_url" "(https?://$AUTHORITY($URL_PATH)?|file://$URL_PATH)" "a URL"
   require --verify-signatures "$verify_signatures" 'require|skip' "require or skip"
@@ -173,7 +173,7 @@ check_values() {
   case $opamp_endpoint in
     ws://* | http://*)
       [ "$insecure" = 1 ] ||
-        fail https_required "--opamp-endpoint has to begin with wss://, because the enrollment token goes there"
+        fail https_required "--opamp-endpoint must start with wss://, because the enrollment token is sent there"
       ;;
   esac
   require --opamp-endpoint "$opamp_endpoint" "wss?://$AUTHORITY$URL_PATH" "wss://HOST[:PORT]/v1/opamp"
@@ -201,6 +201,6 @@ read_token() {
   IFS= read -r token <"$token_file" || :
   case $token in
     '' | *@@*) fail option_missing "$token_file has no enrollment token in its first line" ;;
-    *[!A-Za-z0-9_.~+/=-]*) fail option_invalid "the first line of $token_file is no enrollment token" ;;
+    *[!A-Za-z0-9_.~+/=-]*) fail option_invalid "the first line of $token_file is not an enrollment token" ;;
   esac
 }

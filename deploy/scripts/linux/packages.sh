@@ -69,15 +69,15 @@ take_updater() {
     "there is no program $source/bin/myriarch-updater, which verifies signatures: unpack the whole archive, or name its folder with --verifier"
   [ -f "$manifest" ] || fail sigstore_verifier_missing "$manifest is missing: unpack the whole archive"
   [ -z "$(find "$source" ! -type f ! -type d | head -n 1)" ] ||
-    fail archive_invalid "$source has links or other things that are no files: unpack the archive anew"
+    fail archive_invalid "$source contains links or special files: unpack the archive again"
   [ -n "$root" ] || [ -z "$(find "$(dirname "$source")" "$source" -maxdepth 0 -perm -0002)" ] ||
-    fail directory_unsafe "everybody can change $source: chmod -R o-w it, or unpack the archive elsewhere"
+    fail directory_unsafe "$source is world-writable: chmod -R o-w it, or unpack the archive elsewhere"
   # With their times, which Java compares, and not with their owner: he could change what root runs.
   cp -R --preserve=timestamps "$source" "$work/myriarch-updater"
   sed -n 's|^\([0-9a-f]\{64\}\)  myriarch-updater/|\1  myriarch-updater/|p' "$manifest" >"$work/manifest"
   (cd "$work" && sha256sum -c manifest >/dev/null 2>&1) &&
     [ "$(find "$work/myriarch-updater" -type f | wc -l)" = "$(wc -l <"$work/manifest")" ] ||
-    fail checksum_mismatch "$source is not what $manifest lists: unpack the archive anew"
+    fail checksum_mismatch "$source does not match $manifest: unpack the archive again"
 }
 
 # $1: credential, $2: URL, $3: file, $4: version, $5: workflow that signed it.
@@ -113,7 +113,7 @@ transfer() {
     esac
     sleep "$((tries * 2))"
   done
-  fail download_failed "${2##*/} did not arrive: ${answer#000} $(reason)"
+  fail download_failed "${2##*/} could not be downloaded: ${answer#000} $(reason)"
 }
 
 # The identity is put together here: no server says who has to have signed.
@@ -135,12 +135,12 @@ verify() {
 unpack_collector() {
   tar -xzOf "$work/collector.tar.gz" otelcol-contrib 2>"$work/tar.log" |
     head -c "$MOST_DOWNLOAD_BYTES" >"$work/collector" || :
-  [ -s "$work/collector" ] || fail archive_invalid "the archive of the collector has no otelcol-contrib"
+  [ -s "$work/collector" ] || fail archive_invalid "the collector archive does not contain otelcol-contrib"
   chmod 755 "$work/collector"
   "$work/collector" --version >"$work/version" 2>&1 ||
     fail archive_invalid "the collector does not run on this host: $(head -n 1 "$work/version" | cut -c1-200)"
   tr ' ' '\n' <"$work/version" | grep -Fqx -e "$collector_version" -e "v$collector_version" ||
-    fail archive_invalid "the collector says that it is $(head -n 1 "$work/version" | cut -c1-100), not $collector_version"
+    fail archive_invalid "the collector identifies as $(head -n 1 "$work/version" | cut -c1-100), not $collector_version"
 }
 
 # The marker that the updater reads, too. $1: folder, $2: program, $3: version, $4: hash of the
@@ -158,7 +158,7 @@ install_packages() {
   [ "$with_updater" = 0 ] || cmp -s "$work/manifest" "$updater_home/MANIFEST.sha256" ||
     change "install the updater" place_updater
   [ "$dry_run" = 1 ] || [ -x "$supervisor_home/opampsupervisor" ] ||
-    fail supervisor_missing "$supervisor_home/opampsupervisor is not there"
+    fail supervisor_missing "$supervisor_home/opampsupervisor is missing"
 }
 
 activate_collector() {

@@ -60,7 +60,7 @@ ask_for_plan() {
       200) break ;;
       301 | 302 | 307 | 308)
         redirects=$((redirects + 1))
-        [ "$redirects" -le 3 ] || fail plan_invalid "$server redirects again and again"
+        [ "$redirects" -le 3 ] || fail plan_invalid "$server redirects too many times"
         url=$(redirected "$(header location)")
         case $url in
           without-tls) fail https_required "$server redirects to an address without TLS, which would get the token" ;;
@@ -71,21 +71,21 @@ ask_for_plan() {
       000 | 408 | 500 | 502 | 504)
         tries=$((tries + 1))
         [ "$tries" -lt 3 ] || [ "$now" -lt "$(lesser 8 "$plan_wait")" ] ||
-          fail plan_failed "$server gives no answer: ${answer#000}$(reason). Is the address right, and can this host reach it?"
+          fail plan_failed "$server is not responding: ${answer#000}$(reason). Is the address right, and can this host reach it?"
         pause=2
         ;;
       503)
         [ "$(problem_code)" = preparing ] ||
-          fail plan_unavailable "$server cannot answer now; try again in a minute"
+          fail plan_unavailable "$server is unavailable; try again in a minute"
         pause=$(header retry-after)
         matches "$pause" '[0-9]{1,4}' || pause=10
         pause=$(lesser 60 "$((pause > 0 ? pause : 1))")
         [ "$((now + pause))" -le "$plan_wait" ] ||
-          fail plan_unavailable "$server still prepares the files after $now seconds; run the same command again later"
-        say "the server prepares the files, next question in $pause seconds"
+          fail plan_unavailable "$server is still preparing the files after $now seconds; run the same command again later"
+        say "the server is preparing the files, retrying in $pause seconds"
         ;;
-      429) fail plan_unavailable "$server has had too many requests from here; try again in a minute" ;;
-      too-long) fail plan_invalid "$server answers with more than a plan can have" ;;
+      429) fail plan_unavailable "$server is rate limiting this host; try again in a minute" ;;
+      too-long) fail plan_invalid "$server sent a response that is too large for a plan" ;;
       *) refused ;;
     esac
     sleep "$pause"
@@ -138,26 +138,26 @@ problem_code() {
 }
 
 refused() {
-  local code next='look into the log of the server'
+  local code next='check the server log'
   code=$(problem_code)
   case $code in
-    unauthorized) next='the token is unknown, revoked or expired: make a new one' ;;
-    not_found) next='installation from this server is turned off, or it is no myriarch server' ;;
-    no_fleet) next='no fleet takes a host with these site options: correct them, or the selector of the fleet' ;;
-    fleet_ambiguous) next='several fleets of one priority take this host: correct their selectors' ;;
-    fleet_mismatch) next='the site options lead to another fleet than --fleet names' ;;
-    rollout_blocking) next='a rollout of the fleet stands still or goes back: end it first' ;;
-    no_target_version) next='the fleet has no version for its collectors: choose one' ;;
+    unauthorized) next='the token is unknown, revoked or expired: create a new one' ;;
+    not_found) next='installation from this server is turned off, or it is not a myriarch server' ;;
+    no_fleet) next='no fleet matches a host with these site options: correct them, or the fleet selector' ;;
+    fleet_ambiguous) next='several fleets with the same priority match this host: correct their selectors' ;;
+    fleet_mismatch) next='the site options match a fleet other than --fleet' ;;
+    rollout_blocking) next='a rollout in the fleet is stopped or rolling back: resolve it first' ;;
+    no_target_version) next='the fleet has no target version: choose one' ;;
     version_not_allowed) next='the fleet does not allow this --collector-version' ;;
     platform_not_supported) next="the server has no files for linux/$architecture" ;;
     unknown_version | unknown_supervisor_version) next='the server does not know this release' ;;
-    server_settings) next='the settings of the server do not allow it: its log says which' ;;
+    server_settings) next='the server settings do not allow it: see the server log' ;;
   esac
   fail plan_rejected "${code:-http_$answer}: $next"
 }
 
 bad_plan() {
-  fail plan_invalid "the plan of $server $1; nothing was installed"
+  fail plan_invalid "the plan from $server $1; nothing was installed"
 }
 
 # Reads the file plan by the rules of the server's own reader (PlanText).
@@ -165,16 +165,16 @@ read_plan() {
   local line key value seen=' ' lines=0
   [ "$(wc -c <"$plan")" -le "$MOST_PLAN_BYTES" ] || bad_plan "is too long"
   [ "$(tr -d 'A-Za-z0-9._:/@+=\n\133\135-' <"$plan" | wc -c)" = 0 ] ||
-    bad_plan "has characters that no plan has"
+    bad_plan "contains invalid characters"
   [ "$(tail -c 1 "$plan" | tr '\n' x)" = x ] || bad_plan "ends in the middle of a line"
   while IFS= read -r line; do
     lines=$((lines + 1))
     [ "$lines" -le 64 ] || bad_plan "has too many lines"
     [ "$lines" -gt 1 ] || [ "$line" = format=1 ] ||
-      bad_plan "has a format that this installer does not know: take the installer of the server's release"
+      bad_plan "has a format that this installer does not support: use the installer from the server's release"
     case $line in *=*) ;; *) bad_plan "has a line without a value" ;; esac
     key=${line%%=*} value=${line#*=}
-    case $seen in *" $key "*) bad_plan "has two lines of one key" ;; esac
+    case $seen in *" $key "*) bad_plan "has a duplicate key" ;; esac
     seen="$seen$key "
     take_value "$key" "$value"
   done <"$plan"
@@ -198,7 +198,7 @@ take_value() {
     updater.install) pattern='true|false' with_updater=$2 ;;
     *) bad_plan "has a line with an unknown key" ;;
   esac
-  matches "$2" "$pattern" || bad_plan "has a value of $1 that it cannot have"
+  matches "$2" "$pattern" || bad_plan "has an invalid value for $1"
 }
 
 # What only the host can know: everything comes from the server that was named, and is what was asked
@@ -209,7 +209,7 @@ check_plan() {
   check_url "$collector_url" "otelcol-contrib_${plan_version}_linux_$architecture.tar.gz"
   check_url "$supervisor_url" "opampsupervisor_${supervisor_version}_linux_$architecture"
   [ "$(origin_of "$plan_endpoint")" = "$(printf '%s\n' "$own" | sed 's/^http/ws/')" ] ||
-    bad_plan "sends the agents of this host to another server; --opamp-endpoint names one that you trust"
+    bad_plan "points the agents on this host to another server; if you trust it, pass it in --opamp-endpoint"
   [ -z "$fleet" ] || [ "$plan_fleet" = "$fleet" ] || bad_plan "is for the fleet $plan_fleet, not for $fleet"
   [ -z "$collector_version" ] || [ "$plan_version" = "$collector_version" ] ||
     bad_plan "has collector $plan_version, not $collector_version"
@@ -222,8 +222,8 @@ check_plan() {
 check_url() {
   [ "$(origin_of "$1")" = "$(origin_of "$server")" ] || bad_plan "names a file on another server"
   case $1 in
-    */../* | */./*) bad_plan "names a file by a path with dots" ;;
+    */../* | */./*) bad_plan "has a file path with dot segments" ;;
     */"$2") ;;
-    *) bad_plan "names another file than $2" ;;
+    *) bad_plan "names a file other than $2" ;;
   esac
 }

@@ -54,7 +54,10 @@ export function fakeAudit() {
       targetId: ROLLOUT,
       targetName: 'edge-eu',
       result: 'failure',
-      details: { code: 'forbidden', error: 'another person than the authors has to approve' },
+      details: {
+        code: 'forbidden',
+        error: 'you chose the version, so the policy requires another person',
+      },
     },
     ...log,
   ];

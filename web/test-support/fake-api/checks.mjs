@@ -37,7 +37,7 @@ function pending(name, metric) {
     query: rate(metric, '[[ hosts ]]'),
     passes: 0,
     passesNeeded: 3,
-    text: 'asked when the wave is over',
+    text: "starts when the wave's agents are ready",
     samples: [],
   };
 }
@@ -78,7 +78,7 @@ export function checksUnderWay() {
       condition: 'no new errors',
       passes: 2,
       passesNeeded: 2,
-      text: 'no component reports an error that it did not report before',
+      text: 'no new errors',
       samples: samplesOf([0, 0], 0),
     },
   ];

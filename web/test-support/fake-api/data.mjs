@@ -307,7 +307,8 @@ function actions(online) {
           name: 'delete',
           allowed: false,
           reasonCode: 'online',
-          reason: 'the agent is connected and would be back at once; stop it on its host first',
+          reason:
+            'the agent is connected and would reappear immediately; stop it on its host first',
           permission: 'agents:delete',
         }
       : { name: 'delete', allowed: true, permission: 'agents:delete' },

@@ -106,7 +106,7 @@ export function fakeReleases() {
         checkedAt: ago(60_000),
         succeededAt: ago(3 * 3_600_000),
         failingSince: ago(2 * 3_600_000),
-        problem: 'api.github.com takes no more requests until 14:00',
+        problem: 'api.github.com is rate limiting requests until 14:00',
         nextCheckAt: ago(-600_000),
       },
     }),

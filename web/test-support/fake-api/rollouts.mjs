@@ -250,7 +250,7 @@ export function fakeRollouts() {
       minutes: 40,
       waiting: {
         code: 'operator',
-        text: 'too many agents of the wave canary failed: 3',
+        text: '3 of 4 agents in wave canary failed; the policy stops at 3',
         since: ago(25 * MINUTE),
         next: 'an operator resumes, retries, rolls back or aborts',
       },
@@ -274,7 +274,7 @@ export function fakeRollouts() {
         text: 'waiting for refused: 2 of 3 passes, next in 40s',
         since: ago(5 * MINUTE),
         until: ago(-9 * MINUTE),
-        next: 'the wave all begins, or the rollout pauses',
+        next: 'it passes, or times out after 10m and fails the wave',
       },
     }),
     rollout({
@@ -288,7 +288,7 @@ export function fakeRollouts() {
         code: 'operator',
         text: 'check volume in wave canary failed: ratio 0.49 is not >= 0.8',
         since: ago(27 * MINUTE),
-        next: 'an operator resumes, rolls back or aborts',
+        next: 'an operator resumes, retries, rolls back or aborts',
       },
     }),
   ];

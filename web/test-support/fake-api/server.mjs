@@ -384,7 +384,12 @@ export function createFakeApi(options = {}) {
         return { items: options.scenario === 'fresh' ? [] : fakeRelays() };
       case 'DELETE artifacts':
         if (second === artifacts[0]?.id)
-          throw new Problem(409, 'conflict', 'Conflict', 'an updater is offered this artifact');
+          throw new Problem(
+            409,
+            'conflict',
+            'Conflict',
+            'this artifact is being offered to an updater; delete it after the rollout finishes',
+          );
         return undefined;
       case 'POST artifacts':
         return { items: artifacts };
@@ -471,7 +476,7 @@ export function createFakeApi(options = {}) {
           state.fleets.find((fleet) => fleet.name === second) ?? missing('fleet', second);
         const { target } = versionOptions(found);
         return fourth === 'select-version'
-          ? { target, planned: false, message: 'the choice is stored' }
+          ? { target, planned: false, message: 'saved; the rollout will start once it is planned' }
           : target;
       }
       case 'GET releases':
@@ -479,7 +484,7 @@ export function createFakeApi(options = {}) {
         return second === 'compare' ? releases.compare(query.get('from') ?? '') : releases.detail();
       case 'POST releases':
         return second === 'actions'
-          ? { accepted: true, message: 'the source is asked now' }
+          ? { accepted: true, message: 'release check requested' }
           : releases.acknowledge();
       case 'GET notifications':
         return { items: fakeChannels() };
@@ -542,7 +547,7 @@ export function createFakeApi(options = {}) {
             }),
           400,
         );
-        return { accepted: true, message: 'the repository is read now' };
+        return { accepted: true, message: 'sync requested' };
       case 'POST agents': {
         const found = state.agents.get(second) ?? missing('agent', second);
         const action = found.detail.actions.find((each) => each.name === fourth);
@@ -554,9 +559,9 @@ export function createFakeApi(options = {}) {
           time: ago(0),
           type: `${fourth}_requested`,
           severity: 'info',
-          message: `a ${fourth} was asked for`,
+          message: `${fourth} requested`,
         });
-        return { accepted: true, message: `a ${fourth} was asked for` };
+        return { accepted: true, message: `${fourth} requested` };
       }
       case 'GET agents': {
         if (!second) return page(state, query);

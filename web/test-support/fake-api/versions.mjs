@@ -80,7 +80,7 @@ export function versionOptions(fleet) {
         ...(held
           ? {
               stateReason:
-                '0.151.0 is not among the versions that Git allows by now: >=0.148.0, <0.151.0',
+                '0.151.0 is not among the versions that Git now allows: >=0.148.0, <0.151.0',
             }
           : {}),
         selectedBy: 'user:ada',

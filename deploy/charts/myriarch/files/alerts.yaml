@@ -7,14 +7,14 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: No replica of myriarch answers. Collectors keep working, but nothing can be changed.
+          summary: No myriarch replica is responding. Collectors keep working, but nothing can be changed.
           runbook: docs/operate/alerts.md#myriarchdown
       - alert: MyriarchNoLeader
         expr: max(myriarch_leader) == 0
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: No replica leads, so rollouts stand still and Git is not read.
+          summary: There is no leader, so rollouts and Git syncs are stalled.
           runbook: docs/operate/alerts.md#myriarchnoleader
       - alert: MyriarchDatabaseBusy
         expr: >-
@@ -24,14 +24,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} requests and messages wait in {{ $labels.instance }}, most likely for the database."
+          summary: "{{ $value }} requests and messages are waiting in {{ $labels.instance }}, most likely for the database."
           runbook: docs/operate/alerts.md#myriarchdatabasebusy
       - alert: MyriarchGitNotRead
         expr: time() - max(myriarch_gitops_last_success_timestamp_seconds) > 1800
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: No valid revision was read for more than half an hour. Changes in Git do not arrive.
+          summary: No valid revision has been synced for over 30 minutes. Git changes are not being applied.
           runbook: docs/operate/alerts.md#myriarchgitnotread
       - alert: MyriarchRolloutStopped
         expr: sum by (to) (increase(myriarch_rollout_transitions_total{to=~"paused|failed"}[10m])) > 0
@@ -54,27 +54,27 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} collectors refused their configuration and run their last one."
+          summary: "{{ $value }} collectors rejected their configuration and are running the previous one."
           runbook: docs/operate/alerts.md#myriarchconfigurationsfailed
       - alert: MyriarchUnauthorizedConnects
         expr: sum(rate(myriarch_opamp_connect_rejected_total{reason=~"unauthorized|too_many_failures"}[10m])) > 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value | humanize }} agents a second are refused for their token."
+          summary: "{{ $value | humanize }} agents per second are failing authentication."
           runbook: docs/operate/alerts.md#myriarchunauthorizedconnects
       - alert: MyriarchPackageRefused
         expr: sum(increase(myriarch_artifact_downloads_total{result="refused"}[1h])) > 0
         labels: {severity: warning}
         annotations:
-          summary: A collector release did not pass its checks. Nothing of it was given to hosts.
+          summary: A collector release failed verification and was not sent to any host.
           runbook: docs/operate/alerts.md#myriarchpackagerefused
       - alert: MyriarchAuditUnchained
         expr: max(myriarch_audit_unchained_seconds) > 300
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: New entries of the audit log are not in its chain, so a change of them would not be noticed.
+          summary: New audit entries are not being chained, so tampering would go undetected.
           runbook: docs/operate/alerts.md#myriarchauditunchained
       - alert: MyriarchMemoryFull
         expr: myriarch_jvm_memory_used_bytes{area="heap"} / on (instance) myriarch_jvm_memory_max_bytes > 0.92
@@ -88,12 +88,12 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of the files and connections that it may have."
+          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its open file limit in use."
           runbook: docs/operate/alerts.md#myriarchfilesrunout
       - alert: MyriarchChangesStopped
         expr: max(myriarch_read_only) == 1
         for: 4h
         labels: {severity: info}
         annotations:
-          summary: An administrator stopped every change of agents hours ago.
+          summary: An administrator stopped all agent changes hours ago.
           runbook: docs/operate/alerts.md#myriarchchangesstopped

@@ -17,7 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: No replica leads, so rollouts stand still and Git is not read.
+              summary: There is no leader, so rollouts and Git syncs are stalled.
               runbook: docs/operate/alerts.md#myriarchnoleader
       - {eval_time: 34m, alertname: MyriarchAgentsOffline}
       - eval_time: 37m
@@ -45,14 +45,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: No replica of myriarch answers. Collectors keep working, but nothing can be changed.
+              summary: No myriarch replica is responding. Collectors keep working, but nothing can be changed.
               runbook: docs/operate/alerts.md#myriarchdown
       - eval_time: 25m
         alertname: MyriarchUnauthorizedConnects
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: 2 agents a second are refused for their token.
+              summary: 2 agents per second are failing authentication.
               runbook: docs/operate/alerts.md#myriarchunauthorizedconnects
       - {eval_time: 15m, alertname: MyriarchRolloutStopped}
       - eval_time: 25m
@@ -92,7 +92,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: 11 requests and messages wait in a, most likely for the database.
+              summary: 11 requests and messages are waiting in a, most likely for the database.
               runbook: docs/operate/alerts.md#myriarchdatabasebusy
       - {eval_time: 60m, alertname: MyriarchGitNotRead}
       - eval_time: 95m
@@ -100,7 +100,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: No valid revision was read for more than half an hour. Changes in Git do not arrive.
+              summary: No valid revision has been synced for over 30 minutes. Git changes are not being applied.
               runbook: docs/operate/alerts.md#myriarchgitnotread
       - {eval_time: 60m, alertname: MyriarchConfigurationsFailed}
       - eval_time: 95m
@@ -108,7 +108,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: 3 collectors refused their configuration and run their last one.
+              summary: 3 collectors rejected their configuration and are running the previous one.
               runbook: docs/operate/alerts.md#myriarchconfigurationsfailed
       - {eval_time: 60m, alertname: MyriarchPackageRefused}
       - eval_time: 95m
@@ -116,7 +116,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: A collector release did not pass its checks. Nothing of it was given to hosts.
+              summary: A collector release failed verification and was not sent to any host.
               runbook: docs/operate/alerts.md#myriarchpackagerefused
       - {eval_time: 60m, alertname: MyriarchAuditUnchained}
       - eval_time: 95m
@@ -124,7 +124,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: New entries of the audit log are not in its chain, so a change of them would not be noticed.
+              summary: New audit entries are not being chained, so tampering would go undetected.
               runbook: docs/operate/alerts.md#myriarchauditunchained
       - {eval_time: 60m, alertname: MyriarchMemoryFull}
       - eval_time: 95m
@@ -140,7 +140,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: a has 90% of the files and connections that it may have.
+              summary: a has 90% of its open file limit in use.
               runbook: docs/operate/alerts.md#myriarchfilesrunout
       - {eval_time: 300m, alertname: MyriarchChangesStopped}
       - eval_time: 302m
@@ -148,5 +148,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info}
             exp_annotations:
-              summary: An administrator stopped every change of agents hours ago.
+              summary: An administrator stopped all agent changes hours ago.
               runbook: docs/operate/alerts.md#myriarchchangesstopped

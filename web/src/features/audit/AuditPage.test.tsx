@@ -14,7 +14,7 @@ describe('the audit log', () => {
       'Ada approved wave two of edge-eu: “looks good”',
     );
     expect(refused?.closest('p')?.textContent).toBe('deploy tried to approve a wave of edge-eu');
-    screen.getByText('Another person than the authors has to approve');
+    screen.getByText('You chose the version, so the policy requires another person');
     expect(screen.getByRole('link', { name: 'CSV' }).getAttribute('href')).toContain(
       '/api/v1/audit?format=csv',
     );

@@ -44,7 +44,7 @@ describe('adding a host', () => {
 
   it('says what the server does first, and tries again by itself', async () => {
     const api = await open();
-    const detail = 'the server fetches and checks the installer first';
+    const detail = 'the server is still fetching and verifying the installer';
     api.override('/install/commands', {
       status: 503,
       body: {

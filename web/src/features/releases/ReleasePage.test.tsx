@@ -40,7 +40,7 @@ describe('a release', () => {
 it('the list says why the source cannot be read', async () => {
   await startApi({ user: 'viewer' });
   renderPage(<ReleasesPage />, '/releases');
-  await screen.findByText(/takes no more requests until 14:00/);
+  await screen.findByText(/is rate limiting requests until 14:00/);
   expect(screen.getByText('3 breaking changes')).toBeDefined();
   await screen.findByText("Your role doesn't include releases:acknowledge.");
 });

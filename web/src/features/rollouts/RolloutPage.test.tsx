@@ -26,7 +26,7 @@ describe('the page of a rollout', () => {
   it('says what blocks it, what is next, and how many failures a wave bears', async () => {
     await startApi();
     show(PAUSED);
-    await screen.findByText('Too many agents of the wave canary failed: 3');
+    await screen.findByText('3 of 4 agents in wave canary failed; the policy stops at 3');
     screen.getByText('Next: an operator resumes, retries, rolls back or aborts');
     screen.getByText('3 of 2 allowed failures');
     screen.getByText('needs approval');

@@ -12,8 +12,7 @@ public enum AgentAction {
             if (agent.kind() == AgentKind.BRIDGE) {
                 return obstacle(
                         "bridge",
-                        "an OpAMP Bridge would restart every collector that it speaks for; restart"
-                                + " the workloads through Kubernetes");
+                        "an OpAMP Bridge would restart every collector that it manages; restart the workloads through Kubernetes");
             }
             if (!agent.connection().online()) {
                 return obstacle("offline", "the agent is offline");
@@ -58,8 +57,7 @@ public enum AgentAction {
             return agent.connection().online()
                     ? obstacle(
                             "online",
-                            "the agent is connected and would be back at once; stop it on its host"
-                                    + " first")
+                            "the agent is connected and would reappear immediately; stop it on its host first")
                     : Optional.empty();
         }
     };

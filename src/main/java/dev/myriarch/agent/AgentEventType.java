@@ -19,26 +19,25 @@ public enum AgentEventType {
             "The connection ended; a warning unless the agent ended it.",
             Severity.INFO,
             Severity.WARNING),
-    VERSION_CHANGED("The agent runs another version.", Severity.INFO),
-    DESCRIPTION_CHANGED("The agent describes itself in another way.", Severity.INFO),
+    VERSION_CHANGED("The agent's version changed.", Severity.INFO),
+    DESCRIPTION_CHANGED("The agent's description changed.", Severity.INFO),
     ATTRIBUTES_CUT(
-            "Attributes that the agent reports are too many or too long, and were cut.",
+            "The agent reported too many attributes, or ones that are too long; they were truncated.",
             Severity.WARNING),
     HEALTH_CHANGED(
             "The agent became unhealthy, or healthy again.", Severity.INFO, Severity.WARNING),
     FLEET_CHANGED("The agent joined a fleet or left it.", Severity.INFO),
     ASSIGNMENT_FAILED(
-            "No configuration could be made for the agent; it keeps the one that it has.",
+            "No configuration could be rendered for the agent; it keeps the one that it has.",
             Severity.ERROR),
     CONFIG_OFFERED(
-            "The server offered a configuration; a warning when it did so before and the agent"
-                    + " never came to an end with it.",
+            "The server offered a configuration; a warning if it is a repeat offer because the agent never finished applying it.",
             Severity.INFO,
             Severity.WARNING),
     CONFIG_APPLIED("The agent applied the configuration.", Severity.INFO),
     CONFIG_FAILED("The agent could not apply the configuration.", Severity.ERROR),
     CONFIG_RECOVERED(
-            "The agent runs a configuration that had failed; it is not marked as failed any more.",
+            "The agent is running a configuration that had failed; it is no longer marked as failed.",
             Severity.INFO),
     CONFIG_DIFFERS(
             "The configuration that the agent runs is not the one that it reports as applied.",
@@ -49,18 +48,18 @@ public enum AgentEventType {
             Severity.WARNING),
     PACKAGE_OFFERED("The server offered a package to the updater.", Severity.INFO),
     PACKAGE_STATUS_CHANGED(
-            "The agent reports another status of a package; an error when its installation failed.",
+            "The agent reports a new package status; an error when its installation failed.",
             Severity.INFO,
             Severity.ERROR),
     UPDATER_LINKED("An updater and a collector were linked.", Severity.INFO),
-    UPDATER_UNLINKED("An updater and a collector are linked no more.", Severity.INFO),
-    UPDATER_LINK_REFUSED("An updater names a collector that it does not fit.", Severity.WARNING),
+    UPDATER_UNLINKED("An updater and a collector were unlinked.", Severity.INFO),
+    UPDATER_LINK_REFUSED("An updater names a collector that it does not match.", Severity.WARNING),
     IDENTITY_CONFLICT(
             "Somebody else presented the instance UID of the agent and was refused.",
             Severity.WARNING),
     CREDENTIAL_BOUND("The agent was bound to the credential that it presents.", Severity.INFO),
     CREDENTIAL_REBOUND(
-            "The agent moved to another enrollment token, because its own had ended.",
+            "The agent moved to another enrollment token, because its own had expired or was revoked.",
             Severity.INFO),
     CREDENTIAL_RELEASED("An operator lets another credential enroll as this agent.", Severity.INFO),
     RESYNC_REQUESTED("An operator asked for the full state.", Severity.INFO),
@@ -71,7 +70,7 @@ public enum AgentEventType {
             "The restart was held back or not sent, or the collector is unhealthy after it.",
             Severity.WARNING),
     RESTART_UNCONFIRMED("The collector did not report that it was restarted.", Severity.WARNING),
-    RESTART_EXPIRED("The restart could not be sent in time and is given up.", Severity.WARNING);
+    RESTART_EXPIRED("The restart could not be sent in time and was dropped.", Severity.WARNING);
 
     private final String meaning;
     private final List<Severity> severities;

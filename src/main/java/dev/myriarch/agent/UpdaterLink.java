@@ -41,12 +41,11 @@ public final class UpdaterLink {
 
     /** Why an updater is not linked to the collector that it names. */
     public enum Mismatch {
-        NOT_A_UID("the attribute " + Brand.COLLECTOR_UID_ATTRIBUTE + " is no instance UID"),
-        NOT_A_COLLECTOR("the agent that it names is no collector"),
-        NOT_ENROLLED("one of the two waits for its new credential"),
+        NOT_A_UID("the attribute " + Brand.COLLECTOR_UID_ATTRIBUTE + " is not an instance UID"),
+        NOT_A_COLLECTOR("the agent that it names is not a collector"),
+        NOT_ENROLLED("one of the two is waiting for its new credential"),
         NO_CREDENTIAL(
-                "agents that show neither a token nor a certificate are not linked, because nothing"
-                        + " tells that they belong together"),
+                "agents that present neither a token nor a certificate are not linked, because nothing proves that they belong together"),
         OTHER_CREDENTIAL("the collector registered with another credential"),
         OTHER_HOST("the collector reports another host name");
 

@@ -18,8 +18,7 @@ final class AssignmentMetrics {
         evaluations =
                 metrics.histogram(
                         "myriarch_assignment_duration_seconds",
-                        "Time to find fleet and configuration of one agent, by result (assigned,"
-                                + " unassigned, ambiguous, bridge_locked, render_error).",
+                        "Time to resolve an agent's fleet and configuration, by result (assigned, unassigned, ambiguous, bridge_locked, render_error).",
                         SECONDS,
                         "result");
     }

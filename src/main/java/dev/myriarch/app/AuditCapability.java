@@ -41,8 +41,7 @@ final class AuditCapability implements Capability {
         core.metrics()
                 .gauge(
                         "myriarch_audit_unchained_seconds",
-                        "On the leader, time since every entry of the audit log was in its chain;"
-                                + " above a minute nobody notices a change of new entries.",
+                        "On the leader, time since the audit log was last fully chained. Until entries are chained, tampering with them goes undetected; expect less than a minute.",
                         this::unchained);
     }
 

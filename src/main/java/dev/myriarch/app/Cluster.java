@@ -29,7 +29,7 @@ record Cluster(
         Counter dropped =
                 metrics.counter(
                         "myriarch_eventbus_dropped_total",
-                        "Events that found the buffer of a subscriber full.",
+                        "Events dropped because a subscriber's buffer was full.",
                         "subscriber");
         LocalEventBus bus = components.add("event bus", new LocalEventBus(dropped::increment));
         return new Cluster(bus, new AlwaysLeader(), () -> true, () -> {});

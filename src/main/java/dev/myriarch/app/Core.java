@@ -82,7 +82,7 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
         ground.metrics()
                 .gauge(
                         "myriarch_leader",
-                        "1 while this replica leads, else 0.",
+                        "1 if this replica is the leader, otherwise 0.",
                         () -> leadership.isLeader() ? 1 : 0);
         GroupedDatabase grouped = new GroupedDatabase(ground.database());
         Stores stores = Stores.of(ground.database(), grouped, settings.timings().replicaTimeout());
@@ -145,11 +145,11 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
             MetricRegistry metrics, GroupedDatabase grouped, AgentStorePg agents) {
         metrics.gauge(
                 "myriarch_db_writes_waiting",
-                "Changes of agents that wait to be written together with others.",
+                "Agent writes waiting to be batched.",
                 grouped::waiting);
         metrics.gauge(
                 "myriarch_db_reads_waiting",
-                "Agents that wait to be read together with others.",
+                "Agent reads waiting to be batched.",
                 agents::waitingReads);
     }
 

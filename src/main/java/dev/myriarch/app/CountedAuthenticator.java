@@ -15,8 +15,7 @@ record CountedAuthenticator(AgentAuthenticator checked, Counter requests)
                 checked,
                 metrics.counter(
                         "myriarch_auth_agent_requests_total",
-                        "Checks of credentials of agents by result (ok, unauthorized, rate_limited,"
-                                + " unavailable).",
+                        "Agent authentication attempts by result (ok, unauthorized, rate_limited, unavailable).",
                         "result"));
     }
 

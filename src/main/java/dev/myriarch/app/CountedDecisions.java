@@ -22,7 +22,7 @@ final class CountedDecisions implements DecisionStore {
         transitions =
                 metrics.counter(
                         "myriarch_rollout_transitions_total",
-                        "Statuses that rollouts got, the first one included.",
+                        "Rollout status transitions, including the initial status.",
                         "to");
         for (RolloutStatus status : RolloutStatus.values()) {
             transitions.begin(status.text());

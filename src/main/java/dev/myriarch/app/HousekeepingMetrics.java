@@ -19,12 +19,12 @@ final class HousekeepingMetrics implements Housekeeping.Observer {
         deleted =
                 metrics.counter(
                         "myriarch_housekeeping_deleted_total",
-                        "Rows that were removed because their retention was over.",
+                        "Rows deleted after their retention period.",
                         "job");
         failures =
                 metrics.counter(
                         "myriarch_housekeeping_failures_total",
-                        "Runs that could not remove everything of a kind of data.",
+                        "Runs that could not delete all expired data of a kind.",
                         "job");
         for (Kept kept : Kept.values()) {
             failures.begin(kept.text());
@@ -32,7 +32,7 @@ final class HousekeepingMetrics implements Housekeeping.Observer {
         lastRun =
                 metrics.gauge(
                         "myriarch_housekeeping_last_run_timestamp_seconds",
-                        "When this replica last finished housekeeping, in seconds since 1970.");
+                        "When this replica last finished housekeeping, as a Unix timestamp.");
     }
 
     @Override

@@ -80,14 +80,13 @@ final class InstallCapability implements Capability {
                 core.metrics()
                         .counter(
                                 "myriarch_install_plans_total",
-                                "New hosts that asked what to install, by result (ok, or why not).",
+                                "Installation plan requests, by result (ok, or the failure reason).",
                                 "result");
         Counter downloads =
                 core.metrics()
                         .counter(
                                 "myriarch_install_bundle_downloads_total",
-                                "New hosts that asked for the installer, by result (ok, or why"
-                                        + " not).",
+                                "Installer downloads, by result (ok, or the failure reason).",
                                 "result");
         if (settings.install().settings().enabled()) {
             addHandlers(others, plans, downloads);
@@ -108,7 +107,7 @@ final class InstallCapability implements Capability {
 
     private static ApiResponse refuse() {
         throw new MyriarchException(
-                ErrorCode.NOT_FOUND, "this server installs no hosts: install.enabled is off");
+                ErrorCode.NOT_FOUND, "this server does not install hosts: install.enabled is off");
     }
 
     private void addHandlers(Others others, Counter plans, Counter downloads) {

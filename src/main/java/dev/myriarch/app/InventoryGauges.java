@@ -35,7 +35,7 @@ final class InventoryGauges {
         byStatusAndKind =
                 metrics.gauge(
                         "myriarch_agents",
-                        "Agents by status (online, offline) and kind; only the leader has it.",
+                        "Agents by status (online, offline) and kind; leader only.",
                         "status",
                         "kind");
         byDimension =
@@ -43,14 +43,12 @@ final class InventoryGauges {
                         "health",
                         metrics.gauge(
                                 "myriarch_agent_health",
-                                "Agents by health (healthy, unhealthy, unknown); only the leader"
-                                        + " has it.",
+                                "Agents by health (healthy, unhealthy, unknown); leader only.",
                                 "health"),
                         "configSync",
                         metrics.gauge(
                                 "myriarch_config_sync",
-                                "Agents by how their configuration stands (none, in_sync, pending,"
-                                        + " failed, drift); only the leader has it.",
+                                "Agents by configuration state (none, in_sync, pending, failed, drift); leader only.",
                                 "state"));
         leadership.onChange(this::clearUnlessLeader);
     }

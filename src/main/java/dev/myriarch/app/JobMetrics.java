@@ -18,13 +18,13 @@ final class JobMetrics implements JobRunner.Observer {
         runs =
                 metrics.counter(
                         "myriarch_job_runs_total",
-                        "Runs of background jobs by result (success, failure).",
+                        "Background job runs by result (success, failure).",
                         "job",
                         "result");
         durations =
                 metrics.histogram(
                         "myriarch_job_cycle_duration_seconds",
-                        "How long runs of background jobs took.",
+                        "Duration of background job runs.",
                         SECONDS,
                         "job");
     }

@@ -58,6 +58,6 @@ final class NotificationChannels {
                         new Problem(
                                 "notifications.channels[%d].events".formatted(index),
                                 Optional.empty(),
-                                "no event is called %s; there are %s".formatted(pattern, all))));
+                                "unknown event %s; valid events are %s".formatted(pattern, all))));
     }
 }

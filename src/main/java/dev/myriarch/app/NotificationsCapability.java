@@ -54,7 +54,7 @@ final class NotificationsCapability implements Capability {
                 core.metrics()
                         .counter(
                                 "myriarch_notifications_total",
-                                "Messages to channels by result (sent, failed).",
+                                "Notifications by result (sent, failed).",
                                 "channel",
                                 "result");
         settings.channels()

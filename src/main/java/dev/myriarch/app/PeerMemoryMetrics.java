@@ -16,20 +16,19 @@ final class PeerMemoryMetrics {
         registry.computed(
                 "myriarch_peer_memory_bytes",
                 MetricType.GAUGE,
-                "Bytes of large requests, messages and answers that are not dealt with yet.",
+                "Bytes held by large requests, messages and responses in flight.",
                 List.of("peers"),
                 () -> byKind(memory::held));
         registry.computed(
                 "myriarch_peer_memory_refused_total",
                 MetricType.COUNTER,
-                "Requests, messages and answers that were refused because others held too much.",
+                "Requests, messages and responses refused because the memory budget was used up.",
                 List.of("peers"),
                 () -> byKind(memory::refused));
         registry.computed(
                 "myriarch_peer_work_waiting",
                 MetricType.GAUGE,
-                "Requests and messages that wait until work on others is done, such as while the"
-                        + " database is slow.",
+                "Requests and messages queued behind other work, for example while the database is slow.",
                 List.of("peers"),
                 () -> byKind(memory::waiting));
     }

@@ -46,7 +46,7 @@ final class ReadOnlyCapability implements Capability {
         core.metrics()
                 .gauge(
                         "myriarch_read_only",
-                        "1 while an administrator has stopped every change of agents, else 0.",
+                        "1 while an administrator has stopped all agent changes, otherwise 0.",
                         () -> readOnly.isOn() ? 1 : 0);
         if (readOnly.isOn()) {
             LOG.log(Level.WARNING, "no agent is changed: an administrator has stopped all changes");

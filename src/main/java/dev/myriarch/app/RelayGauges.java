@@ -22,13 +22,12 @@ final class RelayGauges {
         count =
                 metrics.gauge(
                         "myriarch_relays",
-                        "Relays of sites by status (online, offline); only the leader has it.",
+                        "Site relays by status (online, offline); leader only.",
                         "status");
         bytes =
                 metrics.gauge(
                         "myriarch_relay_bytes",
-                        "Bytes that relays report: held, and since their start loaded from the server,"
-                                + " served to hosts, saved on the lines between; only the leader has it.",
+                        "Bytes reported by relays: currently held, and loaded from the server, served to hosts and saved since they started; leader only.",
                         "what");
         leadership.onChange(this::clearUnlessLeader);
     }

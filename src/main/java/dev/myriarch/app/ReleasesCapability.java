@@ -110,14 +110,13 @@ final class ReleasesCapability implements Capability {
                 core.metrics()
                         .counter(
                                 "myriarch_release_polls_total",
-                                "Looks for new releases by result (read, unchanged, failed).",
+                                "Release checks by result (read, unchanged, failed).",
                                 "result");
         newest =
                 core.metrics()
                         .gauge(
                                 "myriarch_release_latest_info",
-                                "1 for the newest stable release of each distribution; only the"
-                                        + " leader has it.",
+                                "1 for the latest stable release of each distribution; leader only.",
                                 "distribution",
                                 "version");
     }
@@ -190,7 +189,7 @@ final class ReleasesCapability implements Capability {
         if (outcome == ReleaseTracker.Outcome.FAILED) {
             LOG.log(
                     Level.WARNING,
-                    "no new releases can be found: {0}",
+                    "cannot check for new releases: {0}",
                     state.load().problem().orElse(""));
         }
     }

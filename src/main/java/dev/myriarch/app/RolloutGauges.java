@@ -23,14 +23,11 @@ final class RolloutGauges {
         this.leadership = leadership;
         active =
                 metrics.gauge(
-                        "myriarch_rollouts_active",
-                        "Rollouts that have not ended, by kind; only the leader has it.",
-                        "kind");
+                        "myriarch_rollouts_active", "Live rollouts by kind; leader only.", "kind");
         targets =
                 metrics.gauge(
                         "myriarch_rollout_targets",
-                        "Agents in rollouts that have not ended, by status; only the leader has"
-                                + " it.",
+                        "Agents in live rollouts, by status; leader only.",
                         "status");
         leadership.onChange(this::clearUnlessLeader);
     }

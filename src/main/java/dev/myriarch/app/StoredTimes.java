@@ -59,7 +59,7 @@ final class StoredTimes {
             if (jump.abs().compareTo(JUMP) > 0) {
                 LOG.log(
                         Level.WARNING,
-                        "the clock jumped by {0} s: no agent is taken for lost for {1} s",
+                        "the clock jumped by {0} s: no agent will be marked lost for {1} s",
                         Long.toString(jump.toSeconds()),
                         Long.toString(settle.toSeconds()));
                 comparableFrom = nanos + settle.toNanos();

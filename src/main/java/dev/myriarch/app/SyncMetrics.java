@@ -33,23 +33,20 @@ final class SyncMetrics {
         syncs =
                 metrics.counter(
                         "myriarch_gitops_sync_total",
-                        "Syncs of the repository by result (applied, unchanged, invalid, held_back,"
-                                + " error).",
+                        "Repository syncs by result (applied, unchanged, invalid, held_back, error).",
                         "result");
         RESULTS.forEach(syncs::begin);
         lastRead =
                 metrics.gauge(
                         "myriarch_gitops_last_read_timestamp_seconds",
-                        "When this replica last read the repository, in seconds since 1970; 0 if"
-                                + " never.");
+                        "When this replica last synced the repository, as a Unix timestamp; 0 if never.");
         lastSuccess =
                 metrics.gauge(
                         "myriarch_gitops_last_success_timestamp_seconds",
-                        "When the repository was last found valid, in seconds since 1970, as the"
-                                + " last sync of this replica knew it; 0 if never.");
+                        "When the repository was last found valid, as of this replica's last sync, as a Unix timestamp; 0 if never.");
         metrics.gauge(
                 "myriarch_gitops_sync_running_seconds",
-                "How long the present sync of the repository has been running; 0 between syncs.",
+                "How long the current repository sync has been running; 0 between syncs.",
                 () -> begun.map(start -> (System.nanoTime() - start) / NANOS).orElse(0.0));
     }
 

@@ -17,7 +17,7 @@ final class WebSocketMetrics {
         registry.computed(
                 "myriarch_websocket_messages_total",
                 MetricType.COUNTER,
-                "Messages over WebSockets of agents.",
+                "Agent WebSocket messages.",
                 DIRECTION,
                 () -> {
                     WebSocketTraffic.Counts counts = traffic.counts();
@@ -26,7 +26,7 @@ final class WebSocketMetrics {
         registry.computed(
                 "myriarch_websocket_message_bytes_total",
                 MetricType.COUNTER,
-                "Bytes of messages over WebSockets of agents, decompressed.",
+                "Bytes of agent WebSocket messages, after decompression.",
                 DIRECTION,
                 () -> {
                     WebSocketTraffic.Counts counts = traffic.counts();
@@ -35,7 +35,7 @@ final class WebSocketMetrics {
         registry.computed(
                 "myriarch_websocket_closes_total",
                 MetricType.COUNTER,
-                "WebSockets of agents that ended, by close code; 0 is any code from 3000 on.",
+                "Closed agent WebSockets, by close code; 0 means any code from 3000 up.",
                 List.of("code"),
                 () -> {
                     Map<List<String>, Double> values = new HashMap<>();

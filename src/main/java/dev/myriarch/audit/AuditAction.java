@@ -13,12 +13,12 @@ public enum AuditAction {
     UPDATE_USER(
             "user.update",
             "user",
-            "The role of a person changed, or whether they may come in: by somebody, or by a sign-in."),
+            "A person's role or access changed, either manually or at sign-in."),
     END_SESSION("session.end", "user", "Somebody ended one or all sessions of a person."),
-    CREATE_API_TOKEN("api_token.create", "api_token", "Somebody made an API token."),
+    CREATE_API_TOKEN("api_token.create", "api_token", "Somebody created an API token."),
     REVOKE_API_TOKEN("api_token.revoke", "api_token", "Somebody revoked an API token."),
     CREATE_ENROLLMENT_TOKEN(
-            "enrollment_token.create", "enrollment_token", "Somebody made an enrollment token."),
+            "enrollment_token.create", "enrollment_token", "Somebody created an enrollment token."),
     REVOKE_ENROLLMENT_TOKEN(
             "enrollment_token.revoke", "enrollment_token", "Somebody revoked an enrollment token."),
     APPLY_REVISION("gitops.apply", "revision", "The server applied a revision."),
@@ -26,29 +26,26 @@ public enum AuditAction {
     CONFIRM_REVISION(
             "gitops.confirm",
             "repository",
-            "Somebody confirmed a revision that waited, or tried to confirm another one."),
+            "Somebody confirmed a revision on hold, or tried to confirm another one."),
     CREATE_ROLLOUT("rollout.create", "rollout", "A rollout began."),
     PAUSE_ROLLOUT("rollout.pause", "rollout", "Somebody paused a rollout or tried to."),
     RESUME_ROLLOUT("rollout.resume", "rollout", "Somebody resumed a rollout or tried to."),
     ABORT_ROLLOUT("rollout.abort", "rollout", "Somebody aborted a rollout or tried to."),
     APPROVE_WAVE("rollout.approve", "rollout", "Somebody approved a wave or tried to."),
-    ROLL_BACK_ROLLOUT("rollout.rollback", "rollout", "Somebody took a rollout back or tried to."),
-    RETRY_ROLLOUT(
-            "rollout.retry_failed",
-            "rollout",
-            "Somebody gave failed agents another attempt or tried to."),
+    ROLL_BACK_ROLLOUT("rollout.rollback", "rollout", "Somebody rolled back a rollout or tried to."),
+    RETRY_ROLLOUT("rollout.retry_failed", "rollout", "Somebody retried failed agents or tried to."),
     OVERRIDE_FREEZE(
             "rollout.override_freeze",
             "rollout",
-            "Somebody let a rollout pass the freezes of its policy or tried to."),
+            "Somebody overrode a rollout's freezes or tried to."),
     CHECK_WAVE(
             "rollout.check",
             "rollout",
-            "A check of a wave has passed or failed, with what was asked and what came back."),
+            "A wave check passed or failed; includes the query and its result."),
     OPEN_CHANGE_REQUEST(
             "rollout.change_request.opened",
             "rollout",
-            "The server asked for the merge of another collector version."),
+            "The server opened a merge request to change the collector version."),
     MERGE_CHANGE_REQUEST(
             "rollout.change_request.merged", "rollout", "Somebody merged such a request."),
     CLOSE_CHANGE_REQUEST(
@@ -62,11 +59,11 @@ public enum AuditAction {
     CLEAR_VERSION(
             "fleet.version.clear",
             "fleet",
-            "Somebody took the chosen version of a fleet back or tried to."),
+            "Somebody cleared a fleet's chosen version or tried to."),
     SUPERSEDE_VERSION(
             "fleet.version.superseded",
             "fleet",
-            "Git took the place of a version that was chosen in the UI."),
+            "Git superseded a version that was chosen in the UI."),
     INVALIDATE_VERSION(
             "fleet.version.invalidated",
             "fleet",
@@ -74,30 +71,27 @@ public enum AuditAction {
     REMOVE_VERSION(
             "fleet.version.removed",
             "fleet",
-            "A chosen version was deleted, because Git has no such fleet any more."),
-    ACKNOWLEDGE_RELEASE(
-            "release.acknowledge", "release", "Somebody has read what a release changes."),
-    REFRESH_RELEASES(
-            "release.refresh", "release", "Somebody let the server look for new releases."),
-    PREFETCH_ARTIFACTS("artifact.prefetch", "artifact", "Somebody let the server fetch a version."),
+            "A chosen version was deleted, because its fleet was removed from Git."),
+    ACKNOWLEDGE_RELEASE("release.acknowledge", "release", "Somebody marked a release as reviewed."),
+    REFRESH_RELEASES("release.refresh", "release", "Somebody triggered a check for new releases."),
+    PREFETCH_ARTIFACTS("artifact.prefetch", "artifact", "Somebody prefetched a version."),
     DELETE_ARTIFACT(
             "artifact.delete",
             "artifact",
-            "Somebody let the server forget an artifact and its content, or tried to."),
-    TEST_CHANNEL("notification.test", "channel", "Somebody sent a message to try a channel out."),
+            "Somebody deleted an artifact and its content, or tried to."),
+    TEST_CHANNEL("notification.test", "channel", "Somebody sent a test message to a channel."),
     SET_READ_ONLY(
             "system.read_only",
             "system",
-            "Somebody stopped every change of agents, or allowed changes again."),
+            "Somebody stopped all agent changes, or allowed changes again."),
     ROTATE_SIGNING_KEY(
             "signing_key.rotate",
             "signing_key",
-            "Somebody let another key sign the evidence of rollouts."),
+            "Somebody rotated the key that signs rollout evidence."),
     CONTINUE_LOG(
             "audit.continue",
             "audit",
-            "The log goes on after a backup of the database was restored, or after another"
-                    + " database server took over: entries before this one may be missing."),
+            "The log continues after a backup of the database was restored, or after another database server took over: entries before this one may be missing."),
     RESTART_AGENT("agent.restart", "agent", "Somebody asked for the restart of a collector."),
     RESYNC_AGENT("agent.resync", "agent", "Somebody asked an agent for its full state."),
     REENROLL_AGENT(
@@ -111,7 +105,7 @@ public enum AuditAction {
     REBIND_AGENT(
             "agent.rebind",
             "agent",
-            "An agent moved to another enrollment token, because its own had ended."),
+            "An agent moved to another enrollment token, because its own had expired or was revoked."),
     CLAIM_AGENT(
             "agent.identity_conflict",
             "agent",
@@ -121,10 +115,7 @@ public enum AuditAction {
             "agent.bridge_held_back",
             "agent",
             "The server held something back from an OpAMP Bridge that it must not manage."),
-    REFUSE(
-            "api.refused",
-            "operation",
-            "Somebody was refused something that would have changed nothing, such as a list.");
+    REFUSE("api.refused", "operation", "Somebody was denied a read-only request, such as a list.");
 
     private final String text;
     private final String targetType;

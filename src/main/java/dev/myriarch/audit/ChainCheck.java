@@ -75,7 +75,7 @@ public final class ChainCheck {
                                     previous.map(ChainCheck::name).orElse("the beginning"),
                                     name(entry)));
         } else if (!AuditChain.hash(hash, link.position(), entry).equals(link.hash())) {
-            say("%s was changed or inserted: its hash is another one".formatted(name(entry)));
+            say("%s was changed or inserted: its hash does not match".formatted(name(entry)));
         }
         if (ends.noted()
                 .filter(noted -> noted.position() == link.position())

@@ -129,12 +129,12 @@ public final class ExportCheck {
         try {
             value = Json.read(text);
         } catch (JsonException notJson) {
-            others.put(lines, "line %d is no entry: %s".formatted(lines, notJson.getMessage()));
+            others.put(lines, "line %d is not an entry: %s".formatted(lines, notJson.getMessage()));
             return Optional.empty();
         }
         Map<String, Value> entries = value.entriesOrEmpty();
         if (!(entries.get("id") instanceof Value.Int(var id))) {
-            others.put(lines, "line %d is no entry of an audit log".formatted(lines));
+            others.put(lines, "line %d is not an audit log entry".formatted(lines));
             return Optional.empty();
         }
         if (!entries.containsKey("position") && !entries.containsKey("hash")) {
@@ -214,7 +214,7 @@ public final class ExportCheck {
                                     .equals(misfit.line().hash());
             if (!isSound) {
                 all.add(
-                        "line %d: %s was changed or inserted: its hash is another one"
+                        "line %d: %s was changed or inserted: its hash does not match"
                                 .formatted(misfit.line().number(), misfit.line().name()));
             }
         });

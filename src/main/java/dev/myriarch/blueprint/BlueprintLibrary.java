@@ -103,7 +103,7 @@ public final class BlueprintLibrary {
                     Finding.error(
                             IssueCode.PARAMETER_TYPE_CONFLICT,
                             parameter.origin(),
-                            "parameter %s is %s in %s; a redeclaration keeps the type"
+                            "parameter %s is %s in %s; a redeclaration must keep the type"
                                     .formatted(
                                             parameter.name(),
                                             earlier.type().text(),
@@ -116,8 +116,6 @@ public final class BlueprintLibrary {
         return Finding.error(
                 IssueCode.BLUEPRINT_NOT_FOUND,
                 origin,
-                "no blueprint has the name "
-                        + Quote.of(name)
-                        + Nearest.hint(name, blueprints.keySet()));
+                "no blueprint named " + Quote.of(name) + Nearest.hint(name, blueprints.keySet()));
     }
 }

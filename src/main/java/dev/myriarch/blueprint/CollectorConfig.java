@@ -69,10 +69,9 @@ final class CollectorConfig {
                                 Finding.error(
                                         IssueCode.CONFIG_INVALID_TOPLEVEL,
                                         entry.keyOrigin(),
-                                        "the collector knows no section "
+                                        "unknown section "
                                                 + Quote.of(key)
-                                                + "; there are receivers, processors, exporters,"
-                                                + " connectors, extensions and service"));
+                                                + "; valid sections are receivers, processors, exporters, connectors, extensions and service"));
                     }
                 });
     }
@@ -111,7 +110,7 @@ final class CollectorConfig {
                     Finding.error(
                             IssueCode.INVALID_COMPONENT_ID,
                             entry.keyOrigin(),
-                            "%s is no component id; it has the form type or type/name"
+                            "%s is not a valid component ID; use type or type/name"
                                     .formatted(Quote.of(id))));
             return;
         }

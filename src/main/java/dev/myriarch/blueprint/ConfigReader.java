@@ -45,7 +45,7 @@ public final class ConfigReader {
         return Finding.error(
                 IssueCode.INVALID_CONFIG_KEY,
                 origin,
-                "the key %s holds ::, which the collector takes for a separator"
+                "the key %s contains ::, which the collector treats as a separator"
                         .formatted(Quote.of(key)));
     }
 

@@ -77,6 +77,6 @@ final class EnvSyntax {
         String variable = fallback < 0 ? content : content.substring(0, fallback);
         return variable.contains("${") || NAME.matcher(variable).matches()
                 ? Optional.empty()
-                : Optional.of(Quote.of(variable) + " is no name of an environment variable");
+                : Optional.of(Quote.of(variable) + " is not a valid environment variable name");
     }
 }

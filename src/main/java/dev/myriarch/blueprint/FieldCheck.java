@@ -126,7 +126,7 @@ final class FieldCheck {
                 ? Finding.info(
                         finding.code(),
                         finding.origin(),
-                        finding.message() + "; later releases take it")
+                        finding.message() + "; later releases accept it")
                 : finding;
     }
 }

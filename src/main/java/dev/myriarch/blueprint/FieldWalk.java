@@ -168,7 +168,7 @@ final class FieldWalk {
                             ? Optional.empty()
                             : Optional.of(
                                     (secret ? "the value" : Quote.of(text))
-                                            + " is no duration; write it as 30s or 1h30m");
+                                            + " is not a duration; write it as 30s or 1h30m");
             case Value.Int(BigInteger number) ->
                     number.signum() <= 0 || number.compareTo(LEAST_NANOS) >= 0
                             ? Optional.empty()

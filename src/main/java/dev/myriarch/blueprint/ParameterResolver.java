@@ -98,7 +98,7 @@ final class ParameterResolver {
                     Finding.error(
                             IssueCode.INVALID_PARAMETER_VALUE,
                             parameter.origin(),
-                            "parameter %s takes its value from the attribute %s, whose value %s is no %s"
+                            "parameter %s takes its value from the attribute %s, whose value %s is not a valid %s"
                                     .formatted(
                                             parameter.name(),
                                             parameter.fromAttribute().orElse(""),
@@ -129,7 +129,7 @@ final class ParameterResolver {
         return Finding.error(
                 IssueCode.MISSING_PARAMETER,
                 request.reference(),
-                "parameter %s of %s is required and nobody gives it a value"
+                "parameter %s of %s is required but has no value"
                         .formatted(parameter.name(), parameter.origin().object()));
     }
 

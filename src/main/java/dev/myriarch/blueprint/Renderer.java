@@ -208,7 +208,7 @@ public final class Renderer {
                     Finding.error(
                             IssueCode.WHEN_NOT_BOOL,
                             fragment.origin(),
-                            "the condition of fragment %s gives a %s; it must give true or false"
+                            "the condition of fragment %s returns a %s; it must return true or false"
                                     .formatted(fragment.name(), value.typeName())));
         } catch (TemplateException e) {
             findings.add(
@@ -232,8 +232,7 @@ public final class Renderer {
                     Finding.error(
                             IssueCode.TIME_BUDGET_EXCEEDED,
                             e.origin(),
-                            "checking the repository takes too long; make its templates simpler or"
-                                    + " raise gitops.timeBudget"));
+                            "validating the repository timed out; simplify its templates or raise gitops.timeBudget"));
             return Optional.empty();
         } catch (ConfigEvaluator.ConfigTooLargeException e) {
             findings.addAll(evaluator.findings());

@@ -77,7 +77,7 @@ final class ServiceSection {
                     Finding.error(
                             IssueCode.INVALID_PIPELINE,
                             entry.keyOrigin(),
-                            "%s is no pipeline; there are traces, metrics, logs and profiles, with an optional /name"
+                            "%s is not a valid pipeline; use traces, metrics, logs and profiles, with an optional /name"
                                     .formatted(Quote.of(id))));
             return;
         }

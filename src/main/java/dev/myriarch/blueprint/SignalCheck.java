@@ -84,7 +84,7 @@ final class SignalCheck {
             report(
                     described.orElseThrow(),
                     origin,
-                    "the %s %s handles %s, so it cannot stand in the pipeline %s"
+                    "the %s %s handles %s, so it cannot be used in pipeline %s"
                             .formatted(
                                     role.singular(),
                                     FieldCheck.type(id),

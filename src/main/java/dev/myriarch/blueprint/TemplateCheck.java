@@ -57,7 +57,7 @@ public final class TemplateCheck {
                         Finding.error(
                                 IssueCode.TEMPLATE_ERROR,
                                 origin,
-                                "blueprint %s and those below it declare no parameter %s%s"
+                                "blueprint %s and its parents declare no parameter %s%s"
                                         .formatted(
                                                 chain.leaf().name(),
                                                 Quote.of(name),

@@ -34,7 +34,7 @@ public final class TextPattern {
         try {
             return new TextPattern(Pattern.compile(text), steps);
         } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException("this is no RE2 pattern: " + e.getDescription(), e);
+            throw new IllegalArgumentException("invalid RE2 pattern: " + e.getDescription(), e);
         }
     }
 

@@ -113,7 +113,7 @@ final class ConsistencyRules {
         problems.addIf(
                 opamp.path().equals("/api") || opamp.path().startsWith("/api/"),
                 "opamp.path",
-                "must not lie below /api, where the REST API is");
+                "must not be under /api, where the REST API is");
         problems.addIf(
                 opamp.timing().offlineAfter().compareTo(opamp.timing().heartbeatInterval()) <= 0,
                 "opamp.offlineAfter",
@@ -152,7 +152,7 @@ final class ConsistencyRules {
             problems.addIf(
                     !token.name().matches("[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"),
                     path + ".name",
-                    "must be a name such as edge-sites: small letters, digits and dashes");
+                    "must be a name such as edge-sites: lower-case letters, digits and dashes");
             problems.addIf(
                     !names.add(token.name()), path + ".name", "is the name of another token");
             problems.addIf(token.tokenFile().isEmpty(), path + ".tokenFile", "must be set");
@@ -193,7 +193,7 @@ final class ConsistencyRules {
         problems.addIf(
                 !files.isEmpty() && !(files.matches("https?://.+") && files.contains("{path}")),
                 "gitops.uiRepoWebUrl",
-                "must be an http or https URL with {path}, and {commit} where the commit stands");
+                "must be an http or https URL with {path}, and {commit} in place of the commit");
         problems.addIf(
                 repository.path().startsWith("/")
                         || List.of(repository.path().split("/")).contains(".."),
@@ -265,7 +265,7 @@ final class ConsistencyRules {
             problems.addIf(
                     scopes.get(i).fleets().isEmpty(),
                     path + ".fleets",
-                    "must name a fleet; a role for all of them belongs into roleMapping");
+                    "must name a fleet; a role for all of them belongs in roleMapping");
         }
     }
 
@@ -346,7 +346,7 @@ final class ConsistencyRules {
             problems.addIf(
                     !isNetwork(network),
                     path,
-                    "\"%s\" is no network such as 10.0.0.0/8 or fd00::/8".formatted(network));
+                    "\"%s\" is not a network such as 10.0.0.0/8 or fd00::/8".formatted(network));
         }
     }
 
@@ -374,7 +374,7 @@ final class ConsistencyRules {
             problems.addIf(
                     !TelemetryConfig.SIGNALS.contains(signal),
                     "telemetry.otlp.signals",
-                    "\"%s\" is none of %s"
+                    "\"%s\" is not one of %s"
                             .formatted(signal, String.join(", ", TelemetryConfig.SIGNALS)));
         }
         problems.addIf(
@@ -397,7 +397,7 @@ final class ConsistencyRules {
             problems.addIf(
                     !platform.matches("[a-z0-9]+/[a-z0-9]+"),
                     path,
-                    "\"%s\" is no platform such as linux/amd64".formatted(platform));
+                    "\"%s\" is not a platform such as linux/amd64".formatted(platform));
         }
     }
 

@@ -162,7 +162,7 @@ final class Environment {
         if (!name.matches("[A-Za-z_][A-Za-z0-9_]*")) {
             missing.put(
                     name,
-                    "${%s} is no reference to a variable; write $${ for the text ${"
+                    "${%s} is not a valid variable reference; write $${ for the text ${"
                             .formatted(name));
             return "";
         }

@@ -44,7 +44,7 @@ final class NameRules {
             problems.addIf(
                     !host.strip().matches(HOST),
                     path,
-                    "\"%s\" fits no host: write host, host:port, *.suffix or http://host"
+                    "\"%s\" is not a valid host pattern: use host, host:port, *.suffix or http://host"
                             .formatted(host));
         }
     }

@@ -19,8 +19,7 @@ final class ProductionRules {
         problems.addIf(
                 config.dev().installBundleDir().isPresent(),
                 "dev.installBundleDir",
-                "must be empty: hosts would run as root what nobody signed; a server in production"
-                        + " gives them the installer of its own release");
+                "must be empty: hosts would run unsigned code as root; a server in production gives them the installer of its own release");
     }
 
     private static void checkServer(ServerConfig server, Problems problems) {
@@ -59,7 +58,7 @@ final class ProductionRules {
         problems.addIf(
                 auth.oidc().enabled() && isPlain(auth.oidc().client().issuerUrl()),
                 "auth.oidc.issuerUrl",
-                "must be https: the provider says over it who somebody is");
+                "must be https: identities are sent over it");
         problems.addIf(
                 !auth.oidc().enabled() && !auth.bootstrapAdmin().enabled(),
                 "auth",
@@ -76,8 +75,7 @@ final class ProductionRules {
                 opamp.messages().enableCompression()
                         && !opamp.messages().allowUnboundedCompression(),
                 "opamp.enableCompression",
-                "needs opamp.allowUnboundedCompression: compressing secrets beside text of others"
-                        + " can reveal them by length");
+                "needs opamp.allowUnboundedCompression: compressing secrets together with untrusted text can reveal them by length");
     }
 
     private static void checkDownloads(ArtifactsConfig artifacts, Problems problems) {
@@ -89,8 +87,7 @@ final class ProductionRules {
                 !(artifacts.verify().requireSignature() && artifacts.verify().requireChecksum())
                         && !artifacts.allowUnverified(),
                 "artifacts.verify",
-                "lets files pass that nobody signed, or that have no checksum: acknowledge it with"
-                        + " artifacts.allowUnverified");
+                "accepts files without a signature or checksum: acknowledge it with artifacts.allowUnverified");
         problems.addIf(
                 artifacts.agents().baseUrls().stream().anyMatch(ProductionRules::isPlain)
                         && !artifacts.agents().allowInsecureBaseUrls(),

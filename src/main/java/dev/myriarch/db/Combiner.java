@@ -119,7 +119,8 @@ public final class Combiner<Q, A> {
         lock.lock();
         try {
             if (queue.size() >= limits.waiting()) {
-                throw unavailable("%d questions wait for the database".formatted(queue.size()));
+                throw unavailable(
+                        "%d queries are waiting for the database".formatted(queue.size()));
             }
             queue.addLast(own);
             boolean first = !busy;

@@ -172,8 +172,7 @@ public final class Migrations {
                 SessionLock.acquire(connections, LOCK_KEY, lockLimit)
                         .orElseThrow(() ->
                                 SchemaException.failed(
-                                        "another process has been migrating the database for"
-                                                + " minutes: wait for its end and start again"));
+                                        "another process has been migrating the database for minutes: wait for it to finish and start again"));
         try (lock) {
             lock.jdbc().update(CREATE_TABLE, Jdbc.Binder.NONE);
             // Another replica may have migrated, even beyond this program, before the lock was had.

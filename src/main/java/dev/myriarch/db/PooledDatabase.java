@@ -89,11 +89,11 @@ public final class PooledDatabase extends ForwardingDatabase implements AutoClos
                 this::openConnections);
         metrics.gauge(
                 "myriarch_db_connections_in_use",
-                "Database connections that run a statement or transaction.",
+                "Database connections running a statement or transaction.",
                 this::connectionsInUse);
         metrics.gauge(
                 "myriarch_db_waiting",
-                "Threads that wait for a database connection.",
+                "Threads waiting for a database connection.",
                 this::waitingThreads);
     }
 

@@ -49,7 +49,7 @@ public record CheckingKey(PublicKey key) {
                                         .generatePublic(new X509EncodedKeySpec(der))));
             }
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new EvidenceException("one of the public keys is no Ed25519 key", e);
+            throw new EvidenceException("one of the public keys is not an Ed25519 key", e);
         }
         if (keys.isEmpty()) {
             throw new EvidenceException("there is no public key in PEM");

@@ -82,7 +82,7 @@ public final class Envelope {
                         .findFirst()
                         .orElseThrow(() ->
                                 new EvidenceException(
-                                        "it is signed with the key %s, which is none of yours: it is of another installation, or your file of keys is older than it"
+                                        "it is signed with the key %s, which is not one of yours: it is from another installation, or your key file is out of date"
                                                 .formatted(keyId)));
         byte[] payload = bytes(text(envelope, "", "payload"));
         byte[] signature = bytes(text(envelope, "signatures", "sig"));
@@ -97,7 +97,7 @@ public final class Envelope {
                 || !text(statement, "", "predicateType").equals(predicateType)
                 || !(((Value.Mapping) statement).entries().get("predicate")
                         instanceof Value.Mapping predicate)) {
-            throw new EvidenceException("it is signed, and says something else than expected");
+            throw new EvidenceException("it is signed, but is not the expected kind of statement");
         }
         return predicate;
     }
@@ -106,7 +106,8 @@ public final class Envelope {
         try {
             return Json.read(json, LIMITS);
         } catch (JsonException e) {
-            throw new EvidenceException("%s is no JSON: %s".formatted(what, e.getMessage()), e);
+            throw new EvidenceException(
+                    "%s is not valid JSON: %s".formatted(what, e.getMessage()), e);
         }
     }
 
@@ -125,14 +126,14 @@ public final class Envelope {
             }
         }
         throw new EvidenceException(
-                "it is no signed statement: there is no text \"%s\"".formatted(name));
+                "it is not a signed statement: there is no text \"%s\"".formatted(name));
     }
 
     private static byte[] bytes(String base64) {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            throw new EvidenceException("it was changed: a part is no base64", e);
+            throw new EvidenceException("it was changed: a part is not valid base64", e);
         }
     }
 }

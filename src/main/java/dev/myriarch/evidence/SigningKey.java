@@ -52,7 +52,7 @@ public final class SigningKey {
             return decode(blocks.getFirst());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             // The cause may quote the key.
-            throw new EvidenceException("the private key is no Ed25519 key");
+            throw new EvidenceException("the private key is not an Ed25519 key");
         }
     }
 

@@ -150,7 +150,7 @@ public record CommandRequest(
     private static void checkAttributes(Map<String, String> attributes, List<Finding> findings) {
         for (String key : REQUIRED) {
             if (!attributes.containsKey(key)) {
-                findings.add(invalid("attributes." + key, "every host has one: give it"));
+                findings.add(invalid("attributes." + key, "is required for every host"));
             }
         }
         new TreeMap<>(attributes)

@@ -121,7 +121,7 @@ public final class HostPlanner {
             throw RefusedException.of(
                     ErrorCode.CONFLICT,
                     "fleet_mismatch",
-                    "this host belongs to the fleet %s and not to the expected one; look at its attributes and at the labels of the enrollment token"
+                    "this host belongs to the fleet %s and not to the expected one; check its attributes and the labels of the enrollment token"
                             .formatted(fleet.name()));
         }
         if (!fleet.collector().distribution().equals(COLLECTOR)) {
@@ -143,7 +143,7 @@ public final class HostPlanner {
             return;
         }
         String message =
-                "the server knows no release %s of %s; see its page of releases"
+                "the server knows no release %s of %s; see the Releases page"
                         .formatted(chosen.version(), distribution);
         throw chosen.source() == InstallPlan.Source.REQUEST
                 ? RefusedException.invalid(List.of(new Finding(code, "collectorVersion", message)))
@@ -182,12 +182,12 @@ public final class HostPlanner {
                     throw RefusedException.later(
                             "preparing",
                             DOWNLOAD,
-                            "the server fetches and checks the collector first");
+                            "the server is still fetching and verifying the collector");
             case Preparation.Failed(String reason) ->
                     throw RefusedException.later(
                             "preparing",
                             AFTER_FAILURE,
-                            "the server could not get the collector and tries again: " + reason);
+                            "the server could not get the collector and will retry: " + reason);
         };
     }
 }

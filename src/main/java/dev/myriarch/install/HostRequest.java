@@ -97,8 +97,7 @@ public record HostRequest(
                     new Finding(
                             Finding.UNKNOWN_ATTRIBUTE,
                             "attributes",
-                            "a new host tells host.name, those of its site and"
-                                    + " deployment.environment.name, and nothing else"));
+                            "a new host can only send host.name, site attributes and deployment.environment.name"));
         } else if (value.isEmpty()
                 || value.length() > LONGEST
                 || !value.equals(value.strip())

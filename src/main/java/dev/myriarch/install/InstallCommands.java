@@ -93,7 +93,7 @@ public final class InstallCommands {
         }
         if (!isLab && !server.publicUrl().startsWith("https://")) {
             throw settings(
-                    "server.publicUrl is not https, so the enrollment token could be read on its way"
+                    "server.publicUrl is not https, so the enrollment token could be read in transit"
                             + (server.isDevelopment() ? "; use the variant lab to try it" : ""));
         }
     }
@@ -143,12 +143,13 @@ public final class InstallCommands {
                     throw RefusedException.later(
                             "bundle_preparing",
                             SOON,
-                            "the server fetches and checks %s first".formatted(bundle.name()));
+                            "the server is still fetching and verifying %s"
+                                    .formatted(bundle.name()));
             case Bundle.State.Failed failed ->
                     throw RefusedException.later(
                             "bundle_failed",
                             AFTER_FAILURE,
-                            "the server could not get %s and tries again: %s"
+                            "the server could not get %s and will retry: %s"
                                     .formatted(bundle.name(), failed.reason()));
         };
     }

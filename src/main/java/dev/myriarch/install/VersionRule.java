@@ -39,7 +39,7 @@ final class VersionRule {
             throw RefusedException.later(
                     "preparing",
                     PLANNER,
-                    "the fleet %s has just got another version, and the rollout is being planned"
+                    "the version of fleet %s just changed, and the rollout is being planned"
                             .formatted(fleet.name()));
         }
         Decision own =
@@ -110,7 +110,7 @@ final class VersionRule {
         return RefusedException.of(
                 ErrorCode.CONFLICT,
                 "rollout_blocking",
-                "the fleet %s gets no new hosts now: %s; end that rollout first"
+                "fleet %s cannot take new hosts right now: %s; resolve that rollout first"
                         .formatted(fleet.name(), why));
     }
 

@@ -33,7 +33,7 @@ public final class JvmMetrics {
     public static void register(MetricRegistry metrics, String version) {
         metrics.gauge(
                         "myriarch_build_info",
-                        "1, with the version of the program and of its runtime.",
+                        "Always 1, labelled with the program and runtime versions.",
                         "version",
                         "java")
                 .set(1, version, Runtime.version().toString());
@@ -45,12 +45,12 @@ public final class JvmMetrics {
     private static void process(MetricRegistry metrics) {
         metrics.gauge(
                 "myriarch_process_start_time_seconds",
-                "When the process started, in seconds since 1970.",
+                "When the process started, as a Unix timestamp.",
                 () -> ManagementFactory.getRuntimeMXBean().getStartTime() / MILLIS);
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
             metrics.counter(
                     "myriarch_process_cpu_seconds_total",
-                    "Time of all cores that the process used.",
+                    "Total CPU time used by the process.",
                     () -> system.getProcessCpuTime() / NANOS);
         }
         if (ManagementFactory.getOperatingSystemMXBean()
@@ -61,12 +61,12 @@ public final class JvmMetrics {
                     system::getOpenFileDescriptorCount);
             metrics.gauge(
                     "myriarch_process_max_fds",
-                    "Files and sockets that may be open.",
+                    "Limit on open files and sockets.",
                     system::getMaxFileDescriptorCount);
         }
         metrics.gauge(
                 "myriarch_process_resident_memory_bytes",
-                "Memory of the process that is in RAM (Linux only).",
+                "Resident memory of the process (Linux only).",
                 JvmMetrics::residentBytes);
     }
 
@@ -95,12 +95,12 @@ public final class JvmMetrics {
         metrics.computed(
                 "myriarch_jvm_memory_committed_bytes",
                 MetricType.GAUGE,
-                "Memory that the JVM took from the system, by area.",
+                "Memory committed by the JVM, by area.",
                 List.of("area"),
                 () -> areas(memory, MemoryUsage::getCommitted));
         metrics.gauge(
                 "myriarch_jvm_memory_max_bytes",
-                "Most memory that the heap may take.",
+                "Maximum heap size.",
                 () -> memory.getHeapMemoryUsage().getMax());
         metrics.computed(
                 "myriarch_jvm_gc_collections_total",
@@ -111,7 +111,7 @@ public final class JvmMetrics {
         metrics.computed(
                 "myriarch_jvm_gc_seconds_total",
                 MetricType.COUNTER,
-                "Time of garbage collections, by collector.",
+                "Time spent in garbage collection, by collector.",
                 List.of("collector"),
                 () -> collectors(bean -> bean.getCollectionTime() / MILLIS));
     }
@@ -141,11 +141,11 @@ public final class JvmMetrics {
                 ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         metrics.gauge(
                 "myriarch_jvm_virtual_threads_mounted",
-                "Virtual threads that run now.",
+                "Virtual threads currently running.",
                 () -> scheduler.getMountedVirtualThreadCount());
         metrics.gauge(
                 "myriarch_jvm_virtual_threads_queued",
-                "Virtual threads that could run and wait for a carrier.",
+                "Runnable virtual threads waiting for a carrier.",
                 () -> scheduler.getQueuedVirtualThreadCount());
         metrics.gauge(
                 "myriarch_jvm_virtual_thread_carriers",

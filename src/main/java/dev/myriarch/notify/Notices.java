@@ -36,9 +36,9 @@ public final class Notices {
         String summary =
                 breaking.isEmpty()
                         ? release.changelogProblem()
-                                .map(why -> "What it breaks is not known yet: " + why + ".")
-                                .orElse("It breaks nothing that its changelogs name.")
-                        : "It has %d breaking changes. The page of the release says which of your fleets use what changes, and where; read it before you raise a version."
+                                .map(why -> "Its breaking changes are not known yet: " + why + ".")
+                                .orElse("Its changelogs list no breaking changes.")
+                        : "It has %d breaking changes. The release page shows which of your fleets are affected, and where; read it before you upgrade."
                                 .formatted(breaking.size());
         return new Notification(
                 breaking.isEmpty()
@@ -74,14 +74,14 @@ public final class Notices {
     private static String title(NotificationEvent event, Rollout rollout) {
         String fleet = rollout.change().fleet();
         return switch (event) {
-            case ROLLOUT_STARTED -> "A rollout begins in " + fleet;
+            case ROLLOUT_STARTED -> "A rollout started in " + fleet;
             case ROLLOUT_WAITING_APPROVAL ->
-                    "A rollout in %s waits for an approval".formatted(fleet);
+                    "A rollout in %s is waiting for approval".formatted(fleet);
             case ROLLOUT_PAUSED -> "The rollout in %s is paused".formatted(fleet);
             case ROLLOUT_FAILED -> "The rollout in %s failed".formatted(fleet);
             case ROLLOUT_COMPLETED -> "The rollout in %s is complete".formatted(fleet);
-            case ROLLOUT_ROLLED_BACK -> "The rollout in %s was taken back".formatted(fleet);
-            case ROLLOUT_STUCK -> "The rollout in %s does not move".formatted(fleet);
+            case ROLLOUT_ROLLED_BACK -> "The rollout in %s was rolled back".formatted(fleet);
+            case ROLLOUT_STUCK -> "The rollout in %s is stalled".formatted(fleet);
             case RELEASE_NEW,
                     RELEASE_BREAKING,
                     GITOPS_SYNC_FAILED,
@@ -94,14 +94,14 @@ public final class Notices {
 
     private static String next(NotificationEvent event) {
         return switch (event) {
-            case ROLLOUT_WAITING_APPROVAL -> " Look at the wave before, then approve or abort.";
+            case ROLLOUT_WAITING_APPROVAL -> " Review the previous wave, then approve or abort.";
             case ROLLOUT_PAUSED ->
-                    " No further agent changes. Look at the failed ones, then resume, retry or roll back.";
+                    " No more agents will change. Check the failed ones, then resume, retry or roll back.";
             case ROLLOUT_FAILED ->
-                    " It does not go on by itself: an operator has to abort it or roll it back.";
+                    " It will not continue by itself: an operator has to abort it or roll it back.";
             case ROLLOUT_ROLLED_BACK ->
                     " The agents have what they had before. Correct the change in Git to try again.";
-            case ROLLOUT_STUCK -> " The page of the rollout says what each agent waits for.";
+            case ROLLOUT_STUCK -> " The rollout page shows what each agent is waiting for.";
             case ROLLOUT_STARTED,
                     ROLLOUT_COMPLETED,
                     RELEASE_NEW,
@@ -164,7 +164,7 @@ public final class Notices {
                 (isRefused
                                 ? "It has %d errors.".formatted(errors.size())
                                 : sentence(status.message()))
-                        + " Agents keep what the revision before declares until this is solved.",
+                        + " Agents stay on the previous revision until this is fixed.",
                 facts,
                 "gitops",
                 now);
@@ -179,7 +179,7 @@ public final class Notices {
                 NotificationEvent.AGENT_OFFLINE_MANY,
                 fleet,
                 "%d of %d agents of %s are offline".formatted(offline, total, fleet),
-                "They have not been heard of for %d minutes. When they are in one place, look at its network first; then at the hosts."
+                "They have not been seen for %d minutes. If they are at one site, check its network first, then the hosts."
                         .formatted(patience.toMinutes()),
                 Map.of(),
                 "agents?fleet=%s&status=offline".formatted(fleet),
@@ -196,8 +196,7 @@ public final class Notices {
                 NotificationEvent.AUDIT_END,
                 LocalDate.ofInstant(now, ZoneOffset.UTC).toString(),
                 "Where the audit log ends today",
-                "Keep this message: a log that was rewritten later does not fit it. Check with"
-                        + " myrctl audit verify FILE --end and the text below.",
+                "Keep this message: a log that was rewritten later will not match it. Check with myrctl audit verify FILE --end and the text below.",
                 Map.of("End", end),
                 "audit",
                 now);
@@ -211,8 +210,7 @@ public final class Notices {
                 NotificationEvent.TEST,
                 channel + " " + now,
                 "myriarch reaches this channel",
-                "%s tried the channel %s out. Nothing happened, and nothing is to be done."
-                        .formatted(by, channel),
+                "%s sent this test to channel %s. No action is needed.".formatted(by, channel),
                 Map.of(),
                 "notifications",
                 now);

@@ -169,8 +169,8 @@ final class Admission {
                     "an agent at {0} is refused: {1}",
                     client,
                     authorization.isEmpty()
-                            ? "it shows no enrollment token"
-                            : "its enrollment token is revoked, over, or none of this server");
+                            ? "it sent no enrollment token"
+                            : "its enrollment token is revoked, expired, or unknown to this server");
         }
         Duration delay = authorization.isEmpty() ? Duration.ZERO : failures.count(client);
         return delay.isPositive()

@@ -168,8 +168,7 @@ final class AnswerBuilder {
                         now,
                         stale ? Severity.WARNING : Severity.INFO,
                         stale
-                                ? "offered the configuration again, because applying it does not"
-                                        + " end"
+                                ? "offered the configuration again, because applying it never finished"
                                 : "offered the configuration",
                         details);
         KnownAgent agent = session.state().agent();

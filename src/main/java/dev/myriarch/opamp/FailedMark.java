@@ -76,7 +76,7 @@ final class FailedMark {
         draft.add(new AgentWrite.NotFailed(hash));
         draft.event(
                 AgentEventType.CONFIG_RECOVERED,
-                "runs the configuration that had failed; it is not marked as failed any more",
+                "runs the configuration that had failed; it is no longer marked as failed",
                 Map.of("hash", hash.hex()));
     }
 }

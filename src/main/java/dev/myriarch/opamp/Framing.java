@@ -41,7 +41,7 @@ final class Framing {
         }
         int header = headerLength(bytes);
         return header < 0
-                ? new Decoded.Malformed("the header is no varint of value 0")
+                ? new Decoded.Malformed("the header is not a varint of value 0")
                 : parse(bytes, header);
     }
 
@@ -91,7 +91,7 @@ final class Framing {
             in.checkLastTagWas(0);
             return new Decoded.Message(message);
         } catch (InvalidProtocolBufferException e) {
-            return new Decoded.Malformed("the message is no AgentToServer in protobuf");
+            return new Decoded.Malformed("the message is not a valid AgentToServer protobuf");
         } catch (IOException e) {
             throw new UncheckedIOException("reading from memory failed", e);
         }

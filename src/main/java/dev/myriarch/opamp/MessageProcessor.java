@@ -81,7 +81,7 @@ final class MessageProcessor {
         MessageDecision decision = decide(session, message, now);
         if (!decision.changes().isEmpty() && !changes.tryAcquire(session.id().toString())) {
             throw new IllegalStateException(
-                    "the agent reports something new all the time, and is heard again in a while");
+                    "the agent is reporting changes too often and is being throttled");
         }
         return answer(session, message, decision, fresh, now);
     }

@@ -52,12 +52,12 @@ final class OpampMetrics {
         durations =
                 registry.histogram(
                         "myriarch_opamp_message_duration_seconds",
-                        "Time from a message of an agent to its answer, without sending it.",
+                        "Time to process an agent message, excluding sending the response.",
                         MESSAGE_SECONDS);
         malformed =
                 registry.counter(
                         "myriarch_opamp_malformed_messages_total",
-                        "Messages that are no AgentToServer.",
+                        "Messages that are not a valid AgentToServer.",
                         "transport");
         offers =
                 registry.counter(
@@ -77,14 +77,11 @@ final class OpampMetrics {
         for (PackageRule.Reason reason : PackageRule.Reason.values()) {
             packages.begin(reason.text());
         }
-        pushes =
-                registry.counter(
-                        "myriarch_opamp_pushes_total",
-                        "Messages that were sent to agents without being asked.");
+        pushes = registry.counter("myriarch_opamp_pushes_total", "Messages pushed to agents.");
         pushErrors =
                 registry.counter(
                         "myriarch_opamp_push_errors_total",
-                        "Messages that were not asked for and could not be sent.");
+                        "Pushed messages that could not be sent.");
         proofs =
                 registry.counter(
                         "myriarch_opamp_config_proofs_total",
@@ -120,12 +117,10 @@ final class OpampMetrics {
                                 List.of(Transport.HTTP.text()),
                                 (double) polling.getAsInt()));
         registry.gauge(
-                "myriarch_opamp_sessions",
-                "Agents that this replica speaks with.",
-                sessions::getAsInt);
+                "myriarch_opamp_sessions", "Agents connected to this replica.", sessions::getAsInt);
         registry.gauge(
                 "myriarch_opamp_pushes_waiting",
-                "Messages to agents that wait for their turn at the database.",
+                "Messages to agents waiting for database access.",
                 waitingPushes::getAsInt);
     }
 

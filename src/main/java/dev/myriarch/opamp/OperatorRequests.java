@@ -155,7 +155,7 @@ final class OperatorRequests {
         return AgentEventType.RESTART_EXPIRED.event(
                 id,
                 now,
-                "the restart was not sent within %d minutes and is given up"
+                "the restart was not sent within %d minutes and was dropped"
                         .formatted(EXPIRY.toMinutes()),
                 Map.of());
     }

@@ -53,7 +53,7 @@ final class PlainHttp {
         try (InputStream in = new GzipInput(body)) {
             return bounded(in, memory, limit);
         } catch (ZipException | EOFException e) {
-            return new Body.Refused(400, "the body is no valid gzip");
+            return new Body.Refused(400, "the body is not valid gzip");
         }
     }
 

@@ -124,7 +124,7 @@ final class Findings implements Rehearsal.Audience {
                                     new LossKey(
                                             LossKind.NO_FLEET,
                                             Optional.of(fleet),
-                                            "no fleet takes them"));
+                                            "no fleet matches them"));
             case AMBIGUOUS ->
                     isNews
                             ? Optional.of(new LossKey(LossKind.AMBIGUOUS, before.fleet(), error))

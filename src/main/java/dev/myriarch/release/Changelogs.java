@@ -78,7 +78,7 @@ final class Changelogs {
                     section.get().isWhole()
                             ? Optional.empty()
                             : Optional.of(
-                                    "the changelog of %s has entries of %s below no heading, so nobody knows what they break"
+                                    "the changelog of %s has entries for %s without a heading, so their impact is unknown"
                                             .formatted(source.nameOf(repository), version)));
         }
         if (isRebuilt(changelogs, version)) {

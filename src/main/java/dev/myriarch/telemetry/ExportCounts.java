@@ -20,15 +20,13 @@ public final class ExportCounts {
         records =
                 metrics.counter(
                         "myriarch_otlp_records_total",
-                        "Metrics, spans and lines of the log that were to be sent over OTLP, by result:"
-                                + " sent, refused by the receiver, given up (failed), or left out because"
-                                + " too many waited (dropped).",
+                        "Metrics, spans and log lines for OTLP export, by result: sent, refused by the receiver, failed, or dropped because the queue was full.",
                         "signal",
                         "result");
         metrics.computed(
                 "myriarch_otlp_records_waiting",
                 MetricType.GAUGE,
-                "Spans and lines of the log that wait to be sent over OTLP.",
+                "Spans and log lines queued for OTLP export.",
                 List.of("signal"),
                 this::waiting);
     }

@@ -38,7 +38,7 @@ public final class SelectionRules {
      */
     public static Verdict judge(Optional<Fleet> fleet, VersionSelection selection) {
         if (fleet.isEmpty()) {
-            return new Verdict.End(AuditAction.REMOVE_VERSION, "Git has no such fleet any more");
+            return new Verdict.End(AuditAction.REMOVE_VERSION, "the fleet was removed from Git");
         }
         Optional<SemanticVersion> git = fleet.get().collector().version();
         if (!git.equals(selection.gitTarget())) {
@@ -55,7 +55,7 @@ public final class SelectionRules {
         return selection.invalid().isPresent() || updates.selection().allows(selection.version())
                 ? new Verdict.Keep()
                 : new Verdict.Invalidate(
-                        "%s is not among the versions that Git allows by now: %s"
+                        "%s is not among the versions that Git now allows: %s"
                                 .formatted(selection.version(), frame(updates.selection())));
     }
 

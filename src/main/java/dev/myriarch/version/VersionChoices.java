@@ -110,7 +110,7 @@ public final class VersionChoices {
     private static Map<String, String> reasonRequired(FleetState state, Request request) {
         Map<String, String> issues = new LinkedHashMap<>();
         if (state.fleet().updates().selection().requireReason() && request.reason().isBlank()) {
-            issues.put("reason_required", "Git wants a reason for every choice; give one");
+            issues.put("reason_required", "Git requires a reason for every choice; give one");
         }
         return issues;
     }

@@ -18,7 +18,7 @@ for tool in curl tar gzip sha256sum mktemp bash; do
 done
 server=$1 bundle=$2 sha256=$3 protocols=$4 file=$5 ca=$6
 shift 6
-dir=$(mktemp -d /root/myriarch-install.XXXXXXXXXX) || fail 16 directory_unsafe "there is no private directory below /root"
+dir=$(mktemp -d /root/myriarch-install.XXXXXXXXXX) || fail 16 directory_unsafe "cannot create a private directory under /root"
 trap "rm -rf \"\$dir\"" EXIT
 trap "exit 129" HUP
 trap "exit 130" INT
@@ -33,8 +33,8 @@ else
   printf "%s\n" "$token" >"$file"
 fi
 case $token in
-  "" | @@*) fail 12 option_missing "the command has no enrollment token: put one in its place" ;;
-  *[!A-Za-z0-9_.~+/=-]*) fail 13 option_invalid "the enrollment token has a character that no token has" ;;
+  "" | @@*) fail 12 option_missing "the command has no enrollment token: replace the placeholder with one" ;;
+  *[!A-Za-z0-9_.~+/=-]*) fail 13 option_invalid "the enrollment token contains an invalid character" ;;
 esac
 printf "Getting the installer from %s\n" "$server"
 status=$(printf "header = \"Authorization: Bearer %s\"\n" "$token" |
@@ -42,14 +42,14 @@ status=$(printf "header = \"Authorization: Bearer %s\"\n" "$token" |
     -w "%{http_code}" "$server/api/v1/install/bundles/$bundle")
 case $status in
   200) ;;
-  401) fail 30 download_failed "the server does not accept the enrollment token: make a new one" ;;
-  *) fail 30 download_failed "the installer did not arrive from $server (status $status)" ;;
+  401) fail 30 download_failed "the server rejected the enrollment token: create a new one" ;;
+  *) fail 30 download_failed "the installer could not be downloaded from $server (status $status)" ;;
 esac
 printf "%s  %s\n" "$sha256" "$dir/$bundle" | sha256sum -c - >/dev/null 2>&1 ||
-  fail 31 checksum_mismatch "the installer is not the one that this command names: copy the command again"
+  fail 31 checksum_mismatch "the installer does not match the checksum in this command: copy the command again"
 installer=$dir/bundle/deploy/scripts/install-linux.sh
 mkdir "$dir/bundle"
-tar -xzf "$dir/$bundle" -C "$dir/bundle" || fail 32 archive_invalid "the archive of the installer cannot be unpacked"
+tar -xzf "$dir/$bundle" -C "$dir/bundle" || fail 32 archive_invalid "the installer archive cannot be unpacked"
 [ -f "$installer" ] || fail 32 archive_invalid "the archive has no installer for Linux"
 bash "$installer" --server "$server" --token-file "$file" ${ca:+--ca-file "$ca"} "$@" </dev/null
 exit "$?"

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FollowedKeysServerTest {
     private static final String LINUX = "linux/amd64";
     private static final String READY = "\"signatureVerified\":true";
-    private static final String REFUSED = "does not count";
+    private static final String REFUSED = "was rejected";
 
     @TempDir private Path folder;
 

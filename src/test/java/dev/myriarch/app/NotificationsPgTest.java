@@ -161,7 +161,7 @@ class NotificationsPgTest {
         lab.clock().advance(Duration.ofDays(2));
         look();
         look();
-        assertThat(heard).containsExactly("rollout.stuck: The rollout in f does not move");
+        assertThat(heard).containsExactly("rollout.stuck: The rollout in f is stalled");
     }
 
     @Test
@@ -175,7 +175,7 @@ class NotificationsPgTest {
         lab.report(1, "0.149.0");
         lab.run();
         assertThat(heardUntil(RolloutStatus.WAITING_APPROVAL))
-                .contains("rollout.waiting_approval: A rollout in f waits for an approval");
+                .contains("rollout.waiting_approval: A rollout in f is waiting for approval");
 
         lab.act(OperatorAction.APPROVE);
         lab.awaitStates("host-1 in_progress");
@@ -189,7 +189,7 @@ class NotificationsPgTest {
         failAndRollBack();
         lab.report(1, "0.149.0");
         assertThat(heardUntil(RolloutStatus.ROLLED_BACK))
-                .containsExactly("rollout.rolled_back: The rollout in f was taken back");
+                .containsExactly("rollout.rolled_back: The rollout in f was rolled back");
     }
 
     @Test
@@ -207,7 +207,7 @@ class NotificationsPgTest {
         lab.health(1, false, "StatusPermanentError");
         assertThat(heardUntil(RolloutStatus.PAUSED))
                 .containsExactlyInAnyOrder(
-                        "rollout.started: A rollout begins in f",
+                        "rollout.started: A rollout started in f",
                         "rollout.paused: The rollout in f is paused");
         lab.act(OperatorAction.ROLLBACK);
         lab.run();
@@ -275,7 +275,7 @@ class NotificationsPgTest {
                 new RolloutNotices(pending, lab.rollouts(), notifier).tell();
             }
         }
-        assertThat(heard).containsExactly("rollout.started: A rollout begins in f");
+        assertThat(heard).containsExactly("rollout.started: A rollout started in f");
         assertThat(pending.list()).isEmpty();
     }
 }

@@ -93,8 +93,7 @@ final class ExportCheckTest {
             file.set(1, file.get(1).replace(both[0], both[1]));
             assertThat(check(file).findings())
                     .containsExactly(
-                            "line 2: entry 2 (2026-01-31T12:00:02.123Z, rollout.pause) was changed"
-                                    + " or inserted: its hash is another one");
+                            "line 2: entry 2 (2026-01-31T12:00:02.123Z, rollout.pause) was changed or inserted: its hash does not match");
         }
     }
 

@@ -91,9 +91,9 @@ final class FieldCheckTest {
     void badDurationsAreReported() {
         assertThat(only("processors: {batch: {timeout: 5 sec}}").message())
                 .isEqualTo(
-                        "timeout of the processor batch: \"5 sec\" is no duration; write it as 30s"
-                                + " or 1h30m (collector 0.149.0)");
-        assertThat(only("processors: {batch: {timeout: '5'}}").message()).contains("no duration");
+                        "timeout of the processor batch: \"5 sec\" is not a duration; write it as 30s or 1h30m (collector 0.149.0)");
+        assertThat(only("processors: {batch: {timeout: '5'}}").message())
+                .contains("not a duration");
         assertThat(only("processors: {batch: {timeout: 5}}").message())
                 .contains("takes a number as nanoseconds; write 5s");
         assertThat(codes("processors: {batch: {timeout: true}}"))

@@ -31,8 +31,7 @@ final class SignalCheckTest {
         assertThat(finding.origin().path()).isEqualTo("c.service.pipelines.metrics/x.receivers[0]");
         assertThat(finding.message())
                 .isEqualTo(
-                        "the receiver fluentforward handles logs, so it cannot stand in the"
-                                + " pipeline metrics/x (collector 0.149.0)");
+                        "the receiver fluentforward handles logs, so it cannot be used in pipeline metrics/x (collector 0.149.0)");
     }
 
     @Test

@@ -242,8 +242,7 @@ class MigrationsPgTest {
             assertThatThrownBy(() -> impatient.prepare(true))
                     .isInstanceOf(SchemaException.class)
                     .hasMessage(
-                            "another process has been migrating the database for minutes: wait for"
-                                    + " its end and start again");
+                            "another process has been migrating the database for minutes: wait for it to finish and start again");
             assertThat(tables()).isEmpty();
         }
         assertThat(embedded.prepare(true).version()).isEqualTo(embedded.level());

@@ -53,15 +53,15 @@ final class EnvelopeTest {
                         () -> Envelope.open(signed, TYPE, List.of(SigningKey.create().checking())))
                 .isInstanceOf(EvidenceException.class)
                 .hasMessageContaining(key.checking().id())
-                .hasMessageContaining("of another installation");
+                .hasMessageContaining("from another installation");
         assertThatThrownBy(() -> Envelope.open(signed, "other", List.of(key.checking())))
-                .hasMessageContaining("says something else");
+                .hasMessageContaining("not the expected kind");
         String more =
                 new String(signed, StandardCharsets.UTF_8).replaceFirst("\\{", "{\"note\":1,");
         assertThatThrownBy(() -> open(more.getBytes(StandardCharsets.UTF_8)))
                 .hasMessageContaining("something was added");
         assertThatThrownBy(() -> open("{}".getBytes(StandardCharsets.UTF_8)))
-                .hasMessageContaining("no signed statement");
+                .hasMessageContaining("not a signed statement");
         assertThatThrownBy(() -> CheckingKey.readAll("nothing"))
                 .hasMessageContaining("no public key in PEM");
     }

@@ -40,7 +40,7 @@ final class CheckQueryTest {
             delimiter = ';',
             value = {
                 "~ ~; the query is empty",
-                "x{h=~~\"[[ host ]]\"}; there is no [[ host ]]",
+                "x{h=~~\"[[ host ]]\"}; unknown placeholder [[ host ]]",
                 "x{h=~~[[ hosts ]]}; [[ hosts ]] must be in double quotes",
                 "x{h=~~`[[ hosts ]]`}; [[ hosts ]] must be in double quotes",
                 "sum(x; the bracket ( is not closed",

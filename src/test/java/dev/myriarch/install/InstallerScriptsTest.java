@@ -110,7 +110,7 @@ class InstallerScriptsTest {
         assertInOrder(
                 function("Assert-Host"),
                 "privilege_required",
-                "was not made by this installer",
+                "was not created by this installer",
                 "if ($Uninstall) { return }",
                 "conflicting_install",
                 "Assert-Private $UpdaterSource");

@@ -215,7 +215,7 @@ class LinuxInstallerServerTest {
         refused("a wrong token", "plan_rejected", 22, problem(401, "unauthorized", ""));
         refused(
                 "no fleet",
-                "plan_rejected] no_fleet: no fleet takes",
+                "plan_rejected] no_fleet: no fleet matches",
                 22,
                 problem(409, "conflict", "no_fleet"));
         refused("too many", "plan_unavailable", 23, problem(429, "too_many_requests", ""));

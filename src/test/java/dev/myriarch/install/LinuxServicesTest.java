@@ -60,7 +60,7 @@ class LinuxServicesTest {
                         "systemctl daemon-reload",
                         "systemctl restart otelcol-supervisor",
                         "systemctl restart myriarch-updater");
-        assertThat(run(nothingNew)).containsExactly("the supervisor runs");
+        assertThat(run(nothingNew)).containsExactly("the supervisor is running");
     }
 
     @Test
@@ -148,7 +148,7 @@ class LinuxServicesTest {
                 """
                         .formatted(supervisor.getAddress().getPort());
         try {
-            assertThat(run(steps)).containsExactly("the supervisor runs");
+            assertThat(run(steps)).containsExactly("the supervisor is running");
         } finally {
             supervisor.stop(0);
         }

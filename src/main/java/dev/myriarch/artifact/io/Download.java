@@ -74,7 +74,7 @@ final class Download {
                             .formatted(
                                     ReleaseSource.fileName(url),
                                     hasRoom(1 << 20)
-                                            ? "look at the disk of artifacts.dir"
+                                            ? "check the disk that holds artifacts.dir"
                                             : "the disk of artifacts.dir is full"),
                     e);
         }

@@ -117,7 +117,7 @@ public final class Fetcher {
 
     static FetchException changed(String fileName) {
         return FetchException.refused(
-                "the source has another content for %s than when it was checked first, which is refused; to accept it, delete the artifact"
+                "the content of %s changed at the source since it was first verified; to accept it, delete the artifact"
                         .formatted(fileName));
     }
 
@@ -139,7 +139,7 @@ public final class Fetcher {
             return fetched;
         } catch (IOException e) {
             throw FetchException.missing(
-                    name + " cannot be kept: look at the disk of artifacts.dir", e);
+                    name + " cannot be stored: check the disk that holds artifacts.dir", e);
         } finally {
             download.ifPresent(Fetcher::discard);
         }
@@ -158,7 +158,7 @@ public final class Fetcher {
         String text = new String(content, StandardCharsets.UTF_8).strip();
         if (!HASH.matcher(text).matches()) {
             throw FetchException.refused(
-                    "%s.sha256 is no checksum: it should have 64 hexadecimal digits and nothing else"
+                    "%s.sha256 is not a checksum: it should have 64 hexadecimal digits and nothing else"
                             .formatted(file.name()));
         }
         return text;
@@ -171,8 +171,7 @@ public final class Fetcher {
             throw FetchException.refused(file.name() + " is empty at the source");
         }
         if (checksum.isPresent() && !checksum.get().equals(content.sha256())) {
-            throw FetchException.refused(
-                    "%s does not have the content that its checksum names".formatted(file.name()));
+            throw FetchException.refused("%s does not match its checksum".formatted(file.name()));
         }
     }
 
@@ -183,8 +182,7 @@ public final class Fetcher {
             case Verdict.Verified(String signer) -> new Signed(signer, bundle);
             case Verdict.Refused(String reason) ->
                     throw FetchException.refused(
-                            "the signature of %s does not count: %s"
-                                    .formatted(file.name(), reason));
+                            "the signature of %s was rejected: %s".formatted(file.name(), reason));
         };
     }
 }

@@ -66,7 +66,7 @@ public final class ListedRelease {
         Verdict verdict = signature.verify(Sha256.digest(list), bundle, tag);
         if (verdict instanceof Verdict.Refused(String reason)) {
             throw FetchException.refused(
-                    "the signature of %s %s does not count: %s".formatted(LIST, tag, reason));
+                    "the signature of %s %s was rejected: %s".formatted(LIST, tag, reason));
         }
         return new Checksums(new String(list, StandardCharsets.UTF_8).lines().toList());
     }
@@ -85,7 +85,7 @@ public final class ListedRelease {
             return here.isPresent() ? here.get() : load(fileName, sha256);
         } catch (IOException e) {
             throw FetchException.missing(
-                    fileName + " cannot be kept: look at the disk of artifacts.dir", e);
+                    fileName + " cannot be stored: check the disk that holds artifacts.dir", e);
         }
     }
 
@@ -97,7 +97,7 @@ public final class ListedRelease {
                     new Download(source, folder, url(fileName), () -> {}).to(download);
             if (!content.sha256().equals(sha256)) {
                 throw FetchException.refused(
-                        "%s does not have the content that %s names".formatted(fileName, LIST));
+                        "%s does not match the checksum in %s".formatted(fileName, LIST));
             }
             folder.keep(download, sha256);
             return new CacheFolder.Kept(sha256, content.bytes());

@@ -31,11 +31,11 @@ final class ProgramCheck {
                             ? find(in, released.program())
                             : Optional.of(in.readNBytes(ProgramHeader.BYTES));
         } catch (IOException e) {
-            throw FetchException.refused(released.name() + " is no archive that can be read");
+            throw FetchException.refused(released.name() + " is not a readable archive");
         }
         if (start.isEmpty()) {
             throw FetchException.refused(
-                    "%s does not hold the program %s: the source sent the archive of another distribution"
+                    "%s does not contain the program %s: the source sent the archive of another distribution"
                             .formatted(released.name(), released.program()));
         }
         ProgramHeader wanted = new ProgramHeader(key.os(), key.arch());

@@ -97,7 +97,7 @@ public final class ReleaseSource {
                             "%s has no file %s: the release is not complete yet, or the source lacks a part of it; collectors from before 0.158.0 have neither checksums nor signatures of this kind"
                                     .formatted(host, fileName(url));
                     case 401, 403 ->
-                            "%s does not let the server have %s: look at artifacts.sourceAuth"
+                            "%s denied access to %s: check artifacts.sourceAuth"
                                     .formatted(host, fileName(url));
                     default ->
                             "%s answered %d when it was asked for %s"

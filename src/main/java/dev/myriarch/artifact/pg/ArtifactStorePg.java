@@ -196,8 +196,7 @@ public final class ArtifactStorePg implements ArtifactStore {
                         row.text("distribution"),
                         SemanticVersion.parseStrict(row.text("version"))
                                 .orElseThrow(() ->
-                                        new IllegalStateException(
-                                                "a stored version is no version")),
+                                        new IllegalStateException("a stored version is invalid")),
                         row.text("os"),
                         row.text("arch")),
                 row.text("file_name"),

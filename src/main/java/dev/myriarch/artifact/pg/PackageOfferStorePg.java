@@ -122,8 +122,7 @@ public final class PackageOfferStorePg implements PackageOfferStore {
                         new ArtifactId(row.uuid("artifact_id")),
                         SemanticVersion.parseStrict(row.text("version"))
                                 .orElseThrow(() ->
-                                        new IllegalStateException(
-                                                "a stored version is no version")),
+                                        new IllegalStateException("a stored version is invalid")),
                         row.text("sha256"),
                         row.text("file_name"),
                         row.optionalText("bundle_sha256")),

@@ -14,14 +14,14 @@ record BusMetrics(Counter dropped, Counter ignored, Counter connects) {
         return new BusMetrics(
                 registry.counter(
                         "myriarch_eventbus_dropped_total",
-                        "Events that found the buffer of a subscriber full.",
+                        "Events dropped because a subscriber's buffer was full.",
                         "subscriber"),
                 registry.counter(
                         "myriarch_bus_ignored_total",
-                        "Notifications of other replicas that this one does not understand.",
+                        "Notifications from other replicas that this one could not parse.",
                         "reason"),
                 registry.counter(
                         "myriarch_bus_connects_total",
-                        "Times the bus began to listen to the database."));
+                        "Times the event bus connected to the database."));
     }
 }

@@ -65,7 +65,7 @@ final class ChannelSender {
         } catch (MyriarchException e) {
             return new Result.Failed(String.valueOf(e.getMessage()), true);
         } catch (IllegalArgumentException e) {
-            return new Result.Failed("the address of the channel is none", true);
+            return new Result.Failed("the channel's URL is invalid", true);
         }
     }
 

@@ -199,7 +199,7 @@ public final class Notifier implements AutoCloseable {
         problem.ifPresent(reason ->
                 LOG.log(
                         Level.WARNING,
-                        "the channel {0} did not take \"{1}\": {2}",
+                        "the channel {0} did not accept \"{1}\": {2}",
                         channel.name(),
                         notification.title(),
                         reason));

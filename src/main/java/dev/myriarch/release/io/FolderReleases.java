@@ -61,7 +61,7 @@ public final class FolderReleases implements ReleaseSource {
         } catch (NoSuchFileException e) {
             return failed(file + " does not exist; it holds what the releases API answers");
         } catch (JsonException | MyriarchException e) {
-            return failed("%s is no list of releases: %s".formatted(file, e.getMessage()));
+            return failed("%s is not a list of releases: %s".formatted(file, e.getMessage()));
         } catch (IOException e) {
             return failed("%s cannot be read: %s".formatted(file, e.getMessage()));
         }
@@ -83,7 +83,7 @@ public final class FolderReleases implements ReleaseSource {
                     ? new Text.Failed(file + " is larger than 16 MiB")
                     : new Text.Found(new String(bytes, StandardCharsets.UTF_8));
         } catch (NoSuchFileException e) {
-            return new Text.Failed(file + " does not exist, so nobody knows what changes");
+            return new Text.Failed(file + " does not exist, so the changes are unknown");
         } catch (IOException e) {
             return new Text.Failed("%s cannot be read: %s".formatted(file, e.getMessage()));
         }

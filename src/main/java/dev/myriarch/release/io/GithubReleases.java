@@ -139,19 +139,19 @@ public final class GithubReleases implements ReleaseSource {
         boolean isRefused = answer.status() == 403 || answer.status() == 429;
         Optional<RateLimit> exhausted = rateLimit.filter(limit -> limit.remaining() == 0);
         if (isRefused && exhausted.isPresent()) {
-            return "%s takes no more requests until %s%s"
+            return "%s is rate limiting requests until %s%s"
                     .formatted(
                             host,
                             exhausted.get().resetAt(),
                             settings.token().isEmpty()
-                                    ? "; with a token in releases.tokenFile it takes many more"
+                                    ? "; a token in releases.tokenFile raises the limit"
                                     : "");
         }
         return switch (answer.status()) {
-            case 401 -> host + " does not accept the token in releases.tokenFile";
-            case 403 -> host + " refuses the request; may the token read the repository?";
+            case 401 -> host + " rejected the token in releases.tokenFile";
+            case 403 -> host + " refused the request; can the token read the repository?";
             case 404 ->
-                    "%s has no repository %s, or it is not to be seen with this token"
+                    "%s has no repository %s, or this token cannot see it"
                             .formatted(host, settings.releases());
             default -> "%s answered with status %d".formatted(host, answer.status());
         };
@@ -184,7 +184,7 @@ public final class GithubReleases implements ReleaseSource {
     private static Text text(String what, HttpStream answer) throws IOException {
         if (isWebPage(answer)) {
             return new Text.Failed(
-                    what + " cannot be read: a web page came; is releases.rawBaseUrl right?");
+                    what + " cannot be read: got a web page; is releases.rawBaseUrl right?");
         }
         try (InputStream body = answer.body()) {
             return new Text.Found(new String(body.readAllBytes(), StandardCharsets.UTF_8));

@@ -171,7 +171,7 @@ public final class ReleaseStorePg implements ReleaseStore {
                 row.text("distribution"),
                 SemanticVersion.parseStrict(row.text("version"))
                         .orElseThrow(
-                                () -> new IllegalStateException("a stored version is no version")),
+                                () -> new IllegalStateException("a stored version is invalid")),
                 new Release.Publication(
                         row.text("tag"),
                         row.text("url"),

@@ -141,6 +141,6 @@ public final class VersionSelectionStorePg implements VersionSelectionStore {
 
     private static SemanticVersion version(String text) {
         return SemanticVersion.parseStrict(text)
-                .orElseThrow(() -> new IllegalStateException("a stored version is no version"));
+                .orElseThrow(() -> new IllegalStateException("a stored version is invalid"));
     }
 }

@@ -175,15 +175,15 @@ final class ArtifactCachePgTest {
         byte[] html = "<!doctype html><title>Sign in</title>".getBytes(StandardCharsets.UTF_8);
         return List.of(
                 Map.entry(
-                        "sha256 is no checksum",
+                        "sha256 is not a checksum",
                         _ -> mirror.replace(ASSET + ".sha256", Optional.of(html))),
                 Map.entry(
-                        "does not have the content that its checksum names",
+                        "does not match its checksum",
                         _ -> mirror.replace(ASSET, Optional.of(html))),
                 Map.entry(
                         "amd64.tar.gz is empty",
                         _ -> mirror.replace(ASSET, Optional.of(new byte[0]))),
-                Map.entry("is no archive that can be read", _ -> mirror.put(ASSET, html, VERSION)),
+                Map.entry("is not a readable archive", _ -> mirror.put(ASSET, html, VERSION)),
                 Map.entry(
                         "holds a program for linux/arm64, not one for linux/amd64",
                         _ ->
@@ -294,10 +294,10 @@ final class ArtifactCachePgTest {
         assertThat(two.open(artifact, SOON))
                 .isInstanceOfSatisfying(
                         ArtifactCache.Copy.Lost.class,
-                        lost -> assertThat(lost.reason()).contains("another content"));
+                        lost -> assertThat(lost.reason()).contains("changed at the source"));
         assertThat(content(one, artifact)).contains(Sha256.hex(archive));
         assertThat(((Artifact.State.Ready) stored(artifact).state()).problem())
-                .contains("another content");
+                .contains("changed at the source");
 
         mirror.put(ASSET, archive, VERSION);
         clock.advance(FetchRule.PAUSE.plusSeconds(1));

@@ -80,8 +80,7 @@ final class AuditChainPgTest {
 
         assertThat(findings())
                 .containsExactly(
-                        "entry 3 (2026-01-31T12:02:00.123Z, fleet.version.select by user:2) was"
-                                + " changed or inserted: its hash is another one");
+                        "entry 3 (2026-01-31T12:02:00.123Z, fleet.version.select by user:2) was changed or inserted: its hash does not match");
     }
 
     @Test

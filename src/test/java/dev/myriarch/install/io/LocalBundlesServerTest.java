@@ -168,7 +168,7 @@ final class LocalBundlesServerTest {
                         "does not have one line", () -> release("", "0.1.0"),
                         "does not have one line for", () -> release(line + line, "0.1.0"),
                         "signature", () -> release(line, "0.2.0"),
-                        "the content that checksums.txt names",
+                        "the checksum in checksums.txt",
                                 () -> release(line.replaceAll("^.{4}", "abcd"), "0.1.0"));
         for (Map.Entry<String, Runnable> each : wrong.entrySet()) {
             each.getValue().run();
