@@ -34,6 +34,7 @@ final class AgentSession {
     private volatile boolean refreshWanted;
     private volatile boolean ended;
     private volatile Heard heard;
+    private volatile OptionalLong firstSequence = OptionalLong.empty();
     private volatile Optional<Rival> rival = Optional.empty();
     private volatile SessionState state;
     private Optional<ConfigProof> earlyProof = Optional.empty();
@@ -270,6 +271,17 @@ final class AgentSession {
 
     Heard heard() {
         return heard;
+    }
+
+    /** Before others can find the session. */
+    void opensWith(AgentMessage message) {
+        firstSequence = OptionalLong.of(message.sequence());
+    }
+
+    /** The number of the last message, or of the first one while that is not dealt with yet. */
+    OptionalLong lastSequence() {
+        OptionalLong last = heard.sequence();
+        return last.isPresent() ? last : firstSequence;
     }
 
     Instant lastMessageAt() {

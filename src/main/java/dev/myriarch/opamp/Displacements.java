@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -56,10 +57,10 @@ final class Displacements {
         if (silent || isRestart(message)) {
             return false;
         }
+        // A displaced client may be back before the first message of its rival is stored.
+        OptionalLong last = older.lastSequence();
         boolean backward =
-                heard.sequence().isPresent()
-                        && Long.compareUnsigned(message.sequence(), heard.sequence().getAsLong())
-                                <= 0;
+                last.isPresent() && Long.compareUnsigned(message.sequence(), last.getAsLong()) <= 0;
         return count(older.id(), new Displacement(now, backward));
     }
 

@@ -11,10 +11,14 @@ final class RestartDecider {
     private RestartDecider() {}
 
     static void see(DecisionDraft draft, RestartWatch watch, HealthReport report) {
+        if (watch.backAt().isPresent()) {
+            giveUp(draft);
+            return;
+        }
         switch (watch.see(report, draft.now())) {
             case RestartWatch.Seen.Waiting(RestartWatch next) -> watch(draft, Optional.of(next));
             case RestartWatch.Seen.Back(Duration after) -> {
-                watch(draft, Optional.empty());
+                watch(draft, Optional.of(watch.back(draft.now())));
                 draft.event(
                         AgentEventType.RESTARTED,
                         "the collector is healthy again %d s after the restart command"
@@ -32,7 +36,7 @@ final class RestartDecider {
         }
     }
 
-    /** Ends a watch that nothing came of. */
+    /** Ends a watch that is over, and says so when nothing came of it. */
     static void giveUp(DecisionDraft draft) {
         Optional<RestartWatch> watch = draft.state().collector().restart();
         if (watch.isEmpty() || RestartWatch.alive(watch, draft.now()).isPresent()) {
@@ -40,7 +44,9 @@ final class RestartDecider {
         }
         watch(draft, Optional.empty());
         // Polls may have told another replica how it went.
-        if (draft.agent().stored() && draft.state().transport() == Transport.WEBSOCKET) {
+        if (watch.get().backAt().isEmpty()
+                && draft.agent().stored()
+                && draft.state().transport() == Transport.WEBSOCKET) {
             draft.event(
                     AgentEventType.RESTART_UNCONFIRMED,
                     "the collector did not report that it was restarted",

@@ -10,13 +10,28 @@ import java.util.Optional;
  * the collector tells.
  *
  * @param down whether the collector was seen on its way down or up
+ * @param backAt when it was healthy again
  */
-record RestartWatch(Instant sentAt, boolean down) {
+record RestartWatch(Instant sentAt, boolean down, Optional<Instant> backAt) {
+    /**
+     * A collector is healthy as soon as its first components are, and starting again with the next
+     * ones.
+     */
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
     /** A collector that says nothing for so long is not waited for any more. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     static RestartWatch sent(Instant now) {
-        return new RestartWatch(now, false);
+        return new RestartWatch(now, false, Optional.empty());
+    }
+
+    RestartWatch back(Instant now) {
+        return new RestartWatch(sentAt, down, Optional.of(now));
+    }
+
+    private Instant end() {
+        return backAt.map(at -> at.plus(SETTLING)).orElse(sentAt.plus(PATIENCE));
     }
 
     /** The meaning of a report for the restart. */
@@ -30,7 +45,7 @@ record RestartWatch(Instant sentAt, boolean down) {
 
     Seen see(HealthReport report, Instant now) {
         return switch (HealthPhase.of(report)) {
-            case STOPPING, STARTING -> new Seen.Waiting(new RestartWatch(sentAt, true));
+            case STOPPING, STARTING -> new Seen.Waiting(new RestartWatch(sentAt, true, backAt));
             case RUNNING -> {
                 if (!report.healthy()) {
                     yield new Seen.Failed();
@@ -43,6 +58,6 @@ record RestartWatch(Instant sentAt, boolean down) {
 
     /** The watch, while it is not over. */
     static Optional<RestartWatch> alive(Optional<RestartWatch> watch, Instant now) {
-        return watch.filter(sent -> now.isBefore(sent.sentAt().plus(PATIENCE)));
+        return watch.filter(sent -> now.isBefore(sent.end()));
     }
 }

@@ -169,6 +169,7 @@ final class SessionManager {
                         rival,
                         packages.read(
                                 SessionState.start(message.id(), peer.transport(), stored, now)));
+        session.opensWith(message);
         if (rebound || bound) {
             session.beginsWithAssignment();
         }

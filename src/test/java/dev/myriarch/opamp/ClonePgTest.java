@@ -67,6 +67,15 @@ class ClonePgTest {
             return say(false);
         }
 
+        /** The same where it may be displaced before it has an answer. */
+        void knock() {
+            conversation = desk.websocket();
+            if (conversation.receive(message().build())
+                    instanceof Conversation.Reply.Answer(ServerToAgent answer)) {
+                obey(answer);
+            }
+        }
+
         void report(boolean healthy) {
             Desk.answer(
                     conversation,
@@ -91,11 +100,15 @@ class ClonePgTest {
                                 .addNonIdentifyingAttributes(attribute("host.name", "localhost")));
             }
             ServerToAgent answer = Desk.answer(conversation, message.build());
+            obey(answer);
+            return answer;
+        }
+
+        private void obey(ServerToAgent answer) {
             if (answer.hasAgentIdentification()) {
                 ByteString given = answer.getAgentIdentification().getNewInstanceUid();
                 id = AgentId.ofBytes(given.toByteArray()).orElseThrow();
             }
-            return answer;
         }
     }
 
@@ -175,6 +188,26 @@ class ClonePgTest {
         back.forEach(CompletableFuture::join);
         assertThat(back).isNotEmpty();
         assertThat(desk.agent(ID).reported().healthy()).contains(true);
+    }
+
+    @Test
+    void machinesThatAreBackFasterThanTheDatabaseWritesAreToldApart() {
+        Machine original = new Machine();
+        original.start();
+        original.sequence = 100;
+        Machine copy = new Machine();
+        copy.start();
+        List<Machine> turns = new ArrayList<>(List.of(copy, original, copy, original, copy));
+        desk.database.setBefore(sql -> {
+            if (sql.contains("SET online = TRUE") && !turns.isEmpty()) {
+                turns.removeFirst().knock();
+            }
+        });
+
+        original.knock();
+
+        assertThat(original.id).isEqualTo(ID);
+        assertThat(copy.id).isNotEqualTo(ID);
     }
 
     @Test

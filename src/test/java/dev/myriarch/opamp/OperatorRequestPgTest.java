@@ -108,6 +108,32 @@ class OperatorRequestPgTest {
     }
 
     @Test
+    void componentsThatStartOneAfterTheOtherAreOneRestart() {
+        Conversation conversation = connect();
+        replay(conversation, "000", "107");
+        requestRestart();
+        desk.desk.pushes().push(session());
+
+        startAndRun(conversation);
+        startAndRun(conversation);
+        assertThat(desk.eventTypes(SUPERVISOR)).endsWith("restart_sent", "restarted");
+
+        desk.clock.advance(Duration.ofSeconds(5));
+        startAndRun(conversation);
+        assertThat(desk.eventTypes(SUPERVISOR))
+                .endsWith("restarted", "health_changed", "health_changed");
+    }
+
+    private void startAndRun(Conversation conversation) {
+        for (String status : List.of("StatusStarting", "StatusOK")) {
+            AgentToServer.Builder message =
+                    AgentMessages.of(SUPERVISOR, session().lastSequence().orElseThrow() + 1);
+            message.getHealthBuilder().setHealthy(status.equals("StatusOK")).setStatus(status);
+            Desk.answer(conversation, message.build());
+        }
+    }
+
+    @Test
     void anOfferGoesBeforeTheCommandInAMessageOfItsOwn() {
         Conversation conversation = connect();
         replay(conversation, "000", "006");
