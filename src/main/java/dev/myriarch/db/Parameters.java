@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,11 @@ public final class Parameters {
 
     public Parameters texts(Collection<String> values) {
         return array("text", values.toArray());
+    }
+
+    /** An array in which what is empty is null. */
+    public Parameters optionalTexts(Collection<Optional<String>> values) {
+        return array("text", values.stream().map(each -> each.orElse(null)).toArray());
     }
 
     public Parameters integers(Collection<Integer> values) {

@@ -12,7 +12,12 @@ import java.util.stream.Collectors;
 /** Why a decision about a rollout is due. */
 public sealed interface EngineEvent {
     /** Time has passed, or an agent has reported something. */
-    record Tick() implements EngineEvent {}
+    record Tick(Unseen unseen) implements EngineEvent {
+        /** On a view with all the targets that a tick needs. */
+        public Tick() {
+            this(Unseen.NONE);
+        }
+    }
 
     /**
      * An operator asks for something; {@link ActionRules#refusal} says whether it is allowed.

@@ -12,8 +12,9 @@ import java.util.stream.IntStream;
 final class ForwardRound {
     private ForwardRound() {}
 
-    static Decision decide(RolloutView view, Instant now) {
+    static Decision decide(RolloutView view, Unseen unseen, Instant now) {
         Draft draft = new Draft(view, now);
+        draft.wake(unseen.due());
         if (draft.status() == RolloutStatus.PENDING) {
             draft.set(RolloutStatus.RUNNING, "started", "info", "rollout started");
         }
@@ -28,7 +29,7 @@ final class ForwardRound {
         if (draft.status() != RolloutStatus.PAUSED && !stops(draft)) {
             WaveSteps.advance(draft);
             if (draft.status() == RolloutStatus.RUNNING) {
-                Starts.start(draft, view);
+                Starts.start(draft, view, unseen);
             }
         }
         return draft.decision();

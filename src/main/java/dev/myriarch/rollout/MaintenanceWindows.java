@@ -11,7 +11,6 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * Tells when a window is open: while a clock on the wall of the host shows a time in it. So a
@@ -75,28 +74,33 @@ final class MaintenanceWindows {
     private static Optional<Instant> next(MaintenanceWindow window, ZoneId zone, Instant now) {
         ZoneRules rules = zoneOf(window, zone).getRules();
         LocalDate today = LocalDate.ofInstant(now, zoneOf(window, zone));
-        TreeSet<Instant> candidates = new TreeSet<>();
-        for (LocalDate day = today; !day.isAfter(today.plusDays(DAYS_AHEAD)); day = next(day)) {
-            LocalDateTime start = day.atTime(window.start());
+        Optional<Instant> start = nextStart(window, rules, today, now);
+        Instant horizon = start.orElseGet(() -> now.plus(Duration.ofDays(DAYS_AHEAD)));
+        ZoneOffsetTransition jump = rules.nextTransition(now);
+        while (jump != null && jump.getInstant().isBefore(horizon)) {
+            if (isOpen(window, zone, jump.getInstant())) {
+                return Optional.of(jump.getInstant());
+            }
+            jump = rules.nextTransition(jump.getInstant());
+        }
+        return start;
+    }
+
+    private static Optional<Instant> nextStart(
+            MaintenanceWindow window, ZoneRules rules, LocalDate today, Instant now) {
+        for (int days = 0; days <= DAYS_AHEAD; days++) {
+            LocalDate day = today.plusDays(days);
             if (beginsOn(window, day)) {
+                LocalDateTime start = day.atTime(window.start());
+                // Of a time that comes twice, the earlier one is first.
                 for (ZoneOffset offset : rules.getValidOffsets(start)) {
-                    candidates.add(start.toInstant(offset));
+                    if (start.toInstant(offset).isAfter(now)) {
+                        return Optional.of(start.toInstant(offset));
+                    }
                 }
             }
         }
-        Instant horizon = now.plus(Duration.ofDays(DAYS_AHEAD));
-        ZoneOffsetTransition jump = rules.nextTransition(now);
-        while (jump != null && jump.getInstant().isBefore(horizon)) {
-            candidates.add(jump.getInstant());
-            jump = rules.nextTransition(jump.getInstant());
-        }
-        return candidates.tailSet(now, false).stream()
-                .filter(candidate -> isOpen(window, zone, candidate))
-                .findFirst();
-    }
-
-    private static LocalDate next(LocalDate day) {
-        return day.plusDays(1);
+        return Optional.empty();
     }
 
     private static ZoneId zoneOf(MaintenanceWindow window, ZoneId zone) {

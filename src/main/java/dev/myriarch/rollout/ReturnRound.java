@@ -26,11 +26,12 @@ final class ReturnRound {
         draft.wake(draft.context().now());
     }
 
-    static Decision decide(RolloutView view, Instant now) {
+    static Decision decide(RolloutView view, Unseen unseen, Instant now) {
         Draft draft = new Draft(view, now);
+        draft.wake(unseen.due());
         List<Update> updates = new ArrayList<>();
-        int open = 0;
-        int lost = 0;
+        int open = unseen.open();
+        int lost = unseen.lost();
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
             if (ReturnRules.isDue(target)) {

@@ -22,7 +22,7 @@ public final class RolloutDecider {
     public static Decision decide(RolloutView view, EngineEvent event, Instant now) {
         Instant at = now.truncatedTo(ChronoUnit.MICROS);
         return switch (event) {
-            case EngineEvent.Tick _ -> tick(view, at);
+            case EngineEvent.Tick(Unseen unseen) -> tick(view, unseen, at);
             case EngineEvent.Requested requested -> OperatorSteps.decide(view, requested, at);
             case EngineEvent.ExecutorNeeded needed -> ExecutorSteps.ask(view, needed, at);
             case EngineEvent.ExecutorAnswered answered -> ExecutorSteps.decide(view, answered, at);
@@ -30,13 +30,14 @@ public final class RolloutDecider {
         };
     }
 
-    private static Decision tick(RolloutView view, Instant now) {
+    private static Decision tick(RolloutView view, Unseen unseen, Instant now) {
         if (view.surroundings().readOnly()) {
             return Decision.nothing(Optional.empty(), "an administrator has stopped all changes");
         }
         return switch (view.rollout().state().status()) {
-            case PENDING, RUNNING, WAITING_APPROVAL, PAUSED -> ForwardRound.decide(view, now);
-            case ROLLING_BACK -> ReturnRound.decide(view, now);
+            case PENDING, RUNNING, WAITING_APPROVAL, PAUSED ->
+                    ForwardRound.decide(view, unseen, now);
+            case ROLLING_BACK -> ReturnRound.decide(view, unseen, now);
             case FAILED, COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED ->
                     Decision.nothing(Optional.empty(), "");
         };

@@ -11,7 +11,6 @@ import dev.myriarch.gitops.ActiveSnapshot;
 import dev.myriarch.gitops.Fleet;
 import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.rollout.RolloutView.Surroundings;
-import dev.myriarch.rollout.RolloutViews.Moving;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ import java.util.function.Supplier;
  * keeps nothing between two calls that the next leader would need. Thread-safe.
  */
 public final class RolloutRunner {
-    /** A decision that leads to the next one at once, as from a finished wave to its successor. */
+    /** How often an answer is decided about while others keep being faster. */
     private static final int ROUNDS = 50;
 
     static final int ATTEMPTS = 5;
@@ -42,7 +41,7 @@ public final class RolloutRunner {
     private final String serverTimezone;
     private final Supplier<UUID> newId;
     private final Outside outside;
-    private final QuietRollouts quiet = new QuietRollouts();
+    private final Ticks ticks;
 
     /** The stores that the runner reads and writes. */
     public record Stores(
@@ -82,6 +81,8 @@ public final class RolloutRunner {
         this.serverTimezone = serverTimezone;
         this.newId = newId;
         this.outside = outside;
+        this.ticks =
+                new Ticks(stores.views(), clock, this::around, decision -> write(decision, SYSTEM));
     }
 
     /**
@@ -158,38 +159,12 @@ public final class RolloutRunner {
 
     /** Lets every live rollout go on as far as it can. */
     public void tick() {
-        List<RuntimeException> failures = new ArrayList<>();
-        List<Moving> moving = stores.views().moving();
-        quiet.keep(moving);
-        for (Moving rollout : moving) {
-            if (!quiet.contains(rollout, around(rollout.id()), clock.instant())) {
-                attempt(failures, () -> advance(rollout));
-            }
-        }
-        rethrow(failures);
+        ticks.tick();
     }
 
     /** When the next tick is due at the latest, by what the last one has seen. */
     public Optional<Instant> nextTick() {
-        return quiet.next();
-    }
-
-    private void advance(Moving rollout) {
-        for (int round = 0; round < ROUNDS; round++) {
-            Surroundings around = around(rollout.id());
-            Optional<RolloutView> view =
-                    stores.views().view(rollout.id(), new EngineEvent.Tick(), around);
-            if (view.isEmpty()) {
-                return;
-            }
-            Instant now = clock.instant();
-            Decision decision = RolloutDecider.decide(view.get(), new EngineEvent.Tick(), now);
-            boolean written = write(decision, SYSTEM);
-            if (written && decision.wakeAt().filter(at -> !at.isAfter(now)).isEmpty()) {
-                quiet.add(rollout, around, decision.wakeAt(), now);
-                return;
-            }
-        }
+        return ticks.next();
     }
 
     private Surroundings around(RolloutId id) {

@@ -33,6 +33,11 @@ public record RolloutView(
         return new RolloutView(rollout, PolicyJson.read(rollout.policy()), targets, surroundings);
     }
 
+    /** The same with other targets. */
+    public RolloutView with(List<TargetView> others) {
+        return new RolloutView(rollout, policy, others, surroundings);
+    }
+
     /**
      * What is neither rollout nor agent.
      *

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -19,6 +20,21 @@ public interface RolloutViews {
     /** The view with only these targets, for showing why they wait. */
     Optional<RolloutView> view(
             RolloutId id, List<AgentId> targets, RolloutView.Surroundings around);
+
+    /** The same rollout with these targets. */
+    RolloutView with(RolloutView view, List<AgentId> targets);
+
+    /** The same rollout with all the targets that a tick needs. */
+    RolloutView whole(RolloutView view);
+
+    /** Which targets those are, in the order in which they may start. */
+    SequencedMap<AgentId, TargetStatus> statuses(Rollout rollout);
+
+    /**
+     * What the page of a rollout needs: the view of a tick, or of a large rollout a few hundred
+     * targets that stand for the others.
+     */
+    Optional<RolloutView> shown(RolloutId id, RolloutView.Surroundings around);
 
     /**
      * The live rollout of a fleet with the targets that the planner looks at: of configurations one
@@ -42,16 +58,25 @@ public interface RolloutViews {
      */
     Map<String, Long> zones(List<String> fleets, String attribute);
 
-    /** Live rollouts in which something may be due, the oldest first. */
-    List<Moving> moving();
+    /**
+     * Live rollouts in which something may be due, the oldest first.
+     *
+     * @param mark of the call before; without one there is no news
+     */
+    List<Moving> moving(Optional<String> mark);
 
     /**
      * A live rollout.
      *
-     * @param state another one as soon as something has changed that a tick looks at: the rollout,
-     *     its open targets, or what their agents say
+     * @param state another one as soon as the rollout or its targets have changed
+     * @param news agents of open targets whose rows have changed since the call before
+     * @param mark for the next call, the same in all rollouts
      */
-    record Moving(RolloutId id, String state) {}
+    record Moving(RolloutId id, String state, List<AgentId> news, String mark) {
+        public Moving {
+            news = List.copyOf(news);
+        }
+    }
 
     /** Fleets with a live rollout of configurations, or with agents that lack theirs. */
     Set<String> fleetsWithOpenConfigs();

@@ -13,7 +13,7 @@ final class Slots {
     private final Map<String, Integer> bySite = new HashMap<>();
     private int free;
 
-    private Slots(PolicySnapshot policy, int running) {
+    Slots(PolicySnapshot policy, int running) {
         siteLimit = policy.gates().siteLimit();
         free = policy.maxConcurrent() == 0 ? Integer.MAX_VALUE : policy.maxConcurrent() - running;
     }
@@ -33,6 +33,12 @@ final class Slots {
             }
         }
         return slots;
+    }
+
+    /** Counts for their sites the running targets that are in no view. */
+    Slots besides(Map<String, Integer> runningBySite) {
+        runningBySite.forEach((site, running) -> bySite.merge(site, running, Integer::sum));
+        return this;
     }
 
     /** The executor was asked for it, perhaps by a leader that is gone, and may have begun. */

@@ -24,9 +24,12 @@ final class Starts {
         this.slots = slots;
     }
 
-    static void start(Draft draft, RolloutView view) {
+    static void start(Draft draft, RolloutView view, Unseen unseen) {
         int running = draft.waves().stream().mapToInt(WaveDraft::running).sum();
-        Starts starts = new Starts(draft, Slots.of(view, running, draft::statusOf));
+        Starts starts =
+                new Starts(
+                        draft,
+                        Slots.of(view, running, draft::statusOf).besides(unseen.runningBySite()));
         List<Waiting> waiting = starts.settle(view);
         if (ForwardRound.failedWave(draft).isPresent()) {
             // Some cannot start at all, and these are enough to stop the others.

@@ -28,7 +28,11 @@ public record TargetCounts(Map<TargetStatus, Integer> byStatus, int unhealthyBef
     }
 
     public int total() {
-        return byStatus.values().stream().mapToInt(Integer::intValue).sum();
+        int total = 0;
+        for (int count : byStatus.values()) {
+            total += count;
+        }
+        return total;
     }
 
     public TargetCounts plus(TargetCounts other) {

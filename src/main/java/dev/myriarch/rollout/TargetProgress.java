@@ -95,6 +95,10 @@ record TargetProgress(
      * @param updatedAt when it became so
      */
     Value.Mapping toValue(Instant updatedAt) {
+        return toValue(updatedAt.toString());
+    }
+
+    private Value.Mapping toValue(String updatedAt) {
         Map<String, Value> entries = new LinkedHashMap<>();
         entries.put("phase", phase.text());
         entries.put("source", lower(source));
@@ -103,7 +107,7 @@ record TargetProgress(
         downloadPercent.ifPresent(percent -> entries.put("downloadPercent", Value.of(percent)));
         text(entries, "error", error);
         entries.put("attempt", Value.of(attempt));
-        entries.put("updatedAt", Value.of(updatedAt.toString()));
+        entries.put("updatedAt", Value.of(updatedAt));
         List<Value> all = new ArrayList<>();
         steps.forEach(step -> all.add(value(step)));
         entries.put("steps", new Value.Sequence(all));
@@ -128,7 +132,8 @@ record TargetProgress(
 
     /** Whether the stored progress says the same, whenever it was written. */
     boolean equalsStored(Value.Mapping stored) {
-        return stored.entries().get("updatedAt") instanceof Value.Text(String at)
-                && toValue(Instant.parse(at)).equals(stored);
+        return phase.text().equals(stored.entries().get("phase"))
+                && stored.entries().get("updatedAt") instanceof Value.Text(String at)
+                && toValue(at).equals(stored);
     }
 }

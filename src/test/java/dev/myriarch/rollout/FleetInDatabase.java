@@ -15,6 +15,7 @@ import dev.myriarch.base.UuidV7;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Database;
 import dev.myriarch.db.DatabaseUrl;
+import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.AgentKind;
 import dev.myriarch.domain.ConfigHash;
@@ -206,6 +207,29 @@ public final class FleetInDatabase implements AutoCloseable {
                 .isNotNull();
         assertThat(snapshot.reload()).isPresent();
         assignment.reassignAll();
+    }
+
+    /** Everybody is connected and healthy, and lacks what Git has. */
+    static void letAllLack(Database database) {
+        database.update(
+                """
+                UPDATE agents SET kind = 'collector', online = true, healthy = true, fleet_name = 'f',
+                  desired_config_hash = repeat('a', 64), assigned_config_hash = repeat('c', 64),
+                  failed_config_hash = NULL, assignment_error = '', connected_at = '2026-01-01',
+                  remote_config_hash = repeat('a', 64)
+                """,
+                Jdbc.Binder.NONE);
+    }
+
+    /** So many of the agents that were offered that change say that they have it. */
+    static void letApply(Database database, int agents) {
+        database.update(
+                """
+                UPDATE agents SET remote_config_hash = desired_config_hash,
+                  remote_config_status = 'applied', remote_config_at = updated_at
+                WHERE id IN (SELECT id FROM agents WHERE remote_config_hash <> desired_config_hash LIMIT ?)
+                """,
+                parameters -> parameters.integer(agents));
     }
 
     /** Planner and engine do all that is due. */

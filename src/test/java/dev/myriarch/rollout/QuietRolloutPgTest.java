@@ -2,10 +2,12 @@ package dev.myriarch.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.base.Value;
 import dev.myriarch.testing.WatchedDatabase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +78,31 @@ final class QuietRolloutPgTest {
 
         assertThat(fleet.rollouts().find(before.id()).orElseThrow().counts())
                 .isNotEqualTo(before.counts());
+    }
+
+    @Test
+    void aReportThatIsCommittedAfterALaterOneIsSeen() {
+        int _ =
+                fleet.database()
+                        .inTransaction(slow -> {
+                            int hits =
+                                    slow.update(
+                                            "UPDATE agents SET failed_config_hash = desired_config_hash WHERE id = ?",
+                                            parameters ->
+                                                    parameters.uuid(FleetInDatabase.id(2).uuid()));
+                            CompletableFuture.runAsync(
+                                            () -> {
+                                                fleet.health(1, Value.emptyMapping());
+                                                runner.tick();
+                                                runner.tick();
+                                            })
+                                    .join();
+                            return hits;
+                        });
+
+        runner.tick();
+
+        assertThat(fleet.rollout().counts().of(TargetStatus.FAILED)).isEqualTo(1);
     }
 
     /** It reads only the agents that the rollout does not know. */

@@ -23,7 +23,6 @@ import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
 import dev.myriarch.http.ListFile;
 import dev.myriarch.http.ListFormat;
-import dev.myriarch.rollout.EngineEvent;
 import dev.myriarch.rollout.EngineEvent.Requested;
 import dev.myriarch.rollout.Estimates;
 import dev.myriarch.rollout.OperatorAction;
@@ -180,9 +179,7 @@ public final class RolloutHandlers {
     }
 
     private ApiResponse rollout(RolloutId id, Person person) {
-        RolloutView view =
-                views.view(id, new EngineEvent.Tick(), surroundings.get())
-                        .orElseThrow(() -> unknown(id));
+        RolloutView view = views.shown(id, surroundings.get()).orElseThrow(() -> unknown(id));
         Instant now = clock.instant();
         return ApiResponse.json(
                 RolloutBodies.rollout(

@@ -22,11 +22,10 @@ import dev.myriarch.version.VersionSelection;
 import dev.myriarch.version.pg.VersionSelectionStorePg;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 
 /** Writes decisions over rollouts, agents, audit log and shared values. Thread-safe. */
@@ -44,12 +43,16 @@ public final class DecisionStorePg implements DecisionStore {
      */
     private static final String OFFER =
             """
-            UPDATE agents SET desired_config_hash = ?, desired_fleet = fleet_name,
-              failed_config_hash = NULL, failures_count_from = CASE
-                WHEN desired_config_hash IS NOT DISTINCT FROM ? THEN 'infinity' ELSE ?::timestamptz
-              END, updated_at = ?
-            WHERE id = ? AND fleet_name = ? AND desired_config_hash IS NOT DISTINCT FROM ?
+            UPDATE agents SET desired_config_hash = offer.next, desired_fleet = fleet_name,
+              failed_config_hash = NULL, updated_at = ?, failures_count_from = CASE
+                WHEN desired_config_hash = offer.next THEN 'infinity' ELSE ?::timestamptz END
+            FROM unnest(?::uuid[], ?::text[], ?::text[], ?::text[]) AS offer (id, fleet, expected, next)
+            WHERE agents.id = offer.id
+              AND (fleet_name, desired_config_hash) IS NOT DISTINCT FROM (offer.fleet, offer.expected)
             """;
+
+    private static final String LOCK =
+            "SELECT id FROM agents WHERE id = ANY (?) ORDER BY id FOR NO KEY UPDATE";
 
     private final Database database;
     private final Function<Database, AuditLog> audit;
@@ -168,29 +171,35 @@ public final class DecisionStorePg implements DecisionStore {
 
     /** Agents are locked in the order in which all writers lock them. */
     private static void offer(Jdbc transaction, List<Change> changes, Instant now) {
-        List<Jdbc.Binder> offers =
+        List<Change.OfferConfig> offers =
                 changes.stream()
                         .filter(Change.OfferConfig.class::isInstance)
                         .map(Change.OfferConfig.class::cast)
-                        .sorted(Comparator.comparing(offer -> offer.agent().uuid()))
-                        .map(offer -> binder(offer, now))
                         .toList();
-        if (!offers.isEmpty()
-                && !Arrays.stream(transaction.batch(OFFER, offers)).allMatch(hits -> hits == 1)) {
+        if (offers.isEmpty()) {
+            return;
+        }
+        List<UUID> ids = offers.stream().map(offer -> offer.agent().uuid()).toList();
+        List<UUID> _ =
+                transaction.list(LOCK, parameters -> parameters.uuids(ids), row -> row.uuid("id"));
+        if (transaction.update(OFFER, binder(ids, offers, now)) != offers.size()) {
             throw new MissedException();
         }
     }
 
-    private static Jdbc.Binder binder(Change.OfferConfig offer, Instant now) {
+    private static Jdbc.Binder binder(
+            List<UUID> ids, List<Change.OfferConfig> offers, Instant now) {
         return parameters ->
                 parameters
-                        .text(offer.next().hex())
-                        .text(offer.next().hex())
                         .instant(now)
                         .instant(now)
-                        .uuid(offer.agent().uuid())
-                        .text(offer.fleet())
-                        .text(offer.expected().map(ConfigHash::hex).orElse(null));
+                        .uuids(ids)
+                        .texts(offers.stream().map(Change.OfferConfig::fleet).toList())
+                        .optionalTexts(
+                                offers.stream()
+                                        .map(offer -> offer.expected().map(ConfigHash::hex))
+                                        .toList())
+                        .texts(offers.stream().map(offer -> offer.next().hex()).toList());
     }
 
     private boolean write(Database transaction, Change.RecordPlannedTarget planned, Instant now) {

@@ -78,9 +78,8 @@ final class RolloutSql {
 
     static final String COUNTS =
             """
-            SELECT rollout_id, wave, status, count(*) AS count,
-              count(*) FILTER (WHERE reason = 'unhealthy_before') AS unhealthy_before
-            FROM rollout_targets WHERE rollout_id = ANY (?) GROUP BY rollout_id, wave, status
+            SELECT rollout_id, wave, status, targets AS count, unhealthy_before
+            FROM rollout_counts WHERE rollout_id = ANY (?) AND targets > 0
             """;
 
     /** Two writes of one microsecond have different times too: they guard updates. */

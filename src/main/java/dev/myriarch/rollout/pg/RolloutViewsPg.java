@@ -23,16 +23,22 @@ import dev.myriarch.rollout.RolloutViews;
 import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.TargetView;
 import dev.myriarch.rollout.UpdaterView;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.UUID;
 
 /** Joins rollouts with the agents that they are about. Thread-safe. */
 public final class RolloutViewsPg implements RolloutViews {
+    private static final int MOST_SHOWN = 1000;
+
     private final Database database;
     private final RolloutStorePg rollouts;
 
@@ -50,23 +56,74 @@ public final class RolloutViewsPg implements RolloutViews {
     @Override
     public Optional<RolloutView> view(RolloutId id, List<AgentId> targets, Surroundings around) {
         return rollouts.find(id)
-                .map(rollout -> {
-                    PolicySnapshot policy = PolicyJson.read(rollout.policy());
-                    List<TargetView> views =
-                            targets.isEmpty()
-                                    ? List.of()
-                                    : database.list(
-                                            ViewSql.targetsOfAgents(rollout.change().kind()),
-                                            parameters ->
-                                                    AgentViewRow.bind(parameters, policy)
-                                                            .uuid(id.uuid())
-                                                            .uuids(
-                                                                    targets.stream()
-                                                                            .map(AgentId::uuid)
-                                                                            .toList()),
-                                            row -> target(rollout.change().kind(), row));
-                    return new RolloutView(rollout, policy, views, replaced(rollout, around));
-                });
+                .map(rollout ->
+                        with(
+                                RolloutView.of(rollout, List.of(), replaced(rollout, around)),
+                                targets));
+    }
+
+    @Override
+    public RolloutView with(RolloutView view, List<AgentId> targets) {
+        if (targets.isEmpty()) {
+            return view.with(List.of());
+        }
+        RolloutKind kind = view.rollout().change().kind();
+        return view.with(
+                database.list(
+                        ViewSql.targetsOfAgents(kind),
+                        parameters ->
+                                AgentViewRow.bind(parameters, view.policy())
+                                        .uuids(targets.stream().map(AgentId::uuid).toList())
+                                        .uuid(view.rollout().id().uuid()),
+                        row -> target(kind, row)));
+    }
+
+    @Override
+    public RolloutView whole(RolloutView view) {
+        return view(view.rollout(), forTick(view.rollout()), view.surroundings());
+    }
+
+    private static Needed forTick(Rollout rollout) {
+        return RolloutView.needed(rollout, new EngineEvent.Tick());
+    }
+
+    @Override
+    public SequencedMap<AgentId, TargetStatus> statuses(Rollout rollout) {
+        Needed needed = forTick(rollout);
+        List<String> wanted = needed.statuses().stream().map(TargetStatus::text).toList();
+        SequencedMap<AgentId, TargetStatus> statuses = new LinkedHashMap<>();
+        database.list(
+                        ViewSql.STATUSES,
+                        parameters ->
+                                parameters
+                                        .uuid(rollout.id().uuid())
+                                        .texts(wanted)
+                                        .bool(needed.laterWaves())
+                                        .integer(rollout.state().currentWave()),
+                        row -> Map.entry(agent(row), TargetStatus.of(row.text("status"))))
+                .forEach(each -> statuses.put(each.getKey(), each.getValue()));
+        return statuses;
+    }
+
+    @Override
+    public Optional<RolloutView> shown(RolloutId id, Surroundings around) {
+        return view(id, List.of(), around)
+                .map(view ->
+                        view.rollout().counts().total() <= MOST_SHOWN
+                                ? whole(view)
+                                : with(view, sample(view.rollout())));
+    }
+
+    private List<AgentId> sample(Rollout rollout) {
+        return database.list(
+                ViewSql.SAMPLE,
+                parameters ->
+                        parameters.uuid(rollout.id().uuid()).integer(rollout.state().currentWave()),
+                RolloutViewsPg::agent);
+    }
+
+    private static AgentId agent(Row row) {
+        return new AgentId(row.uuid("agent_id"));
     }
 
     @Override
@@ -179,11 +236,20 @@ public final class RolloutViewsPg implements RolloutViews {
     }
 
     @Override
-    public List<Moving> moving() {
+    public List<Moving> moving(Optional<String> mark) {
         return database.list(
                 ViewSql.MOVING,
-                Jdbc.Binder.NONE,
-                row -> new Moving(new RolloutId(row.uuid("id")), row.text("state")));
+                parameters -> parameters.text(mark.orElse(null)).text(mark.orElse(null)),
+                RolloutViewsPg::readMoving);
+    }
+
+    private static Moving readMoving(Row row) {
+        List<AgentId> news =
+                row.optionalText("agents").stream()
+                        .flatMap(all -> Arrays.stream(all.split(" ")))
+                        .map(id -> new AgentId(UUID.fromString(id)))
+                        .toList();
+        return new Moving(new RolloutId(row.uuid("id")), row.text("state"), news, row.text("mark"));
     }
 
     @Override

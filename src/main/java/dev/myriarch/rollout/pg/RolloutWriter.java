@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -120,7 +121,6 @@ final class RolloutWriter {
         return targets.stream().map(value).toList();
     }
 
-    /** The columns that an insert and an update have in common, in their order. */
     private static Parameters bindState(Parameters parameters, RolloutTarget target) {
         RolloutTarget.State state = target.state();
         return parameters
@@ -137,15 +137,18 @@ final class RolloutWriter {
     }
 
     /**
-     * In their order; targets that follow each other are one batch. False when one of them does not
-     * find what it expects.
+     * In their order; targets that follow each other are one statement, also when events stand
+     * between them. False when one of them does not find what it expects.
      */
     boolean writeAll(List<RolloutChange> changes) {
         List<RolloutTarget> targets = new ArrayList<>();
         for (RolloutChange change : changes) {
             if (change instanceof RolloutChange.UpdateTarget(RolloutTarget target)) {
                 targets.add(target);
-            } else if (!updateTargets(targets) || !write(change)) {
+                continue;
+            }
+            boolean isEvent = change instanceof RolloutChange.AddEvent;
+            if ((!isEvent && !updateTargets(targets)) || !write(change)) {
                 return false;
             }
         }
@@ -154,10 +157,9 @@ final class RolloutWriter {
 
     /** Takes them out of the list. */
     private boolean updateTargets(List<RolloutTarget> targets) {
-        List<Jdbc.Binder> binders = targets.stream().map(this::update).toList();
+        List<RolloutTarget> all = List.copyOf(targets);
         targets.clear();
-        return binders.isEmpty()
-                || Arrays.stream(jdbc.batch(TargetSql.UPDATE, binders)).allMatch(hits -> hits == 1);
+        return all.isEmpty() || jdbc.update(TargetSql.UPDATE, update(all)) == all.size();
     }
 
     /** False when it does not find what it expects. */
@@ -178,7 +180,7 @@ final class RolloutWriter {
                                             .uuid(id.uuid())
                                             .integer(wave));
             case RolloutChange.UpdateTarget(RolloutTarget target) ->
-                    hit(TargetSql.UPDATE, update(target));
+                    hit(TargetSql.UPDATE, update(List.of(target)));
             case RolloutChange.EndTargets end -> endTargets(end);
             case RolloutChange.AddTargets(List<RolloutTarget> targets) -> addTargets(targets);
             case RolloutChange.AddEvent(RolloutEvent event) -> addEvent(event);
@@ -259,18 +261,37 @@ final class RolloutWriter {
                                 .integer(acknowledge.expected()));
     }
 
-    private Jdbc.Binder update(RolloutTarget target) {
+    private Jdbc.Binder update(List<RolloutTarget> all) {
         return parameters ->
-                bindState(
-                                parameters
-                                        .integer(target.wave())
-                                        .text(target.refs().from())
-                                        .text(target.refs().to()),
-                                target)
-                        .instant(now)
+                parameters
                         .uuid(id.uuid())
-                        .uuid(target.agent().uuid())
-                        .instant(target.updatedAt());
+                        .uuids(column(all, each -> each.agent().uuid()))
+                        .texts(column(all, each -> each.updatedAt().toString()))
+                        .integers(column(all, RolloutTarget::wave))
+                        .texts(column(all, each -> each.refs().from()))
+                        .texts(column(all, each -> each.refs().to()))
+                        .texts(column(all, each -> each.state().status().text()))
+                        .texts(column(all, each -> each.state().reason()))
+                        .texts(column(all, each -> StoredText.of(each.state().message())))
+                        .integers(column(all, each -> each.state().attempt()))
+                        .optionalTexts(
+                                column(
+                                        all,
+                                        each ->
+                                                each.state()
+                                                        .executorReference()
+                                                        .map(StoredText::of)))
+                        .texts(column(all, each -> StoredText.json(each.progress())))
+                        .texts(column(all, each -> StoredText.json(each.observations().toValue())))
+                        .optionalTexts(times(all, RolloutTarget.State::startedAt))
+                        .optionalTexts(times(all, RolloutTarget.State::verifiedAt))
+                        .optionalTexts(times(all, RolloutTarget.State::finishedAt))
+                        .instant(now);
+    }
+
+    private static List<Optional<String>> times(
+            List<RolloutTarget> targets, Function<RolloutTarget.State, Optional<Instant>> time) {
+        return column(targets, each -> time.apply(each.state()).map(Instant::toString));
     }
 
     /** None is fine too. */

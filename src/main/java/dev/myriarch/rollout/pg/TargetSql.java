@@ -26,13 +26,27 @@ final class TargetSql {
             ON CONFLICT (rollout_id, agent_id) DO NOTHING
             """;
 
+    /**
+     * Any number of targets. Each is looked up by its key: PostgreSQL takes a new rollout for one
+     * without targets, and would read them all for a join.
+     */
     static final String UPDATE =
             """
-            UPDATE rollout_targets SET wave = ?, from_ref = ?, to_ref = ?, status = ?, reason = ?,
-              message = ?, attempt = ?, executor_ref = ?, progress = ?, observations = ?,
-              started_at = ?, verified_at = ?, finished_at = ?,
-              updated_at = GREATEST(?, updated_at + interval '1 microsecond')
-            WHERE rollout_id = ? AND agent_id = ? AND updated_at = ?
+            WITH own AS MATERIALIZED (
+              SELECT given.*, (SELECT ctid FROM rollout_targets
+                WHERE rollout_id = (SELECT ?::uuid) AND agent_id = given.agent_id) AS place
+              FROM unnest(?::uuid[], ?::timestamptz[], ?::integer[], ?::text[], ?::text[], ?::text[],
+                ?::text[], ?::text[], ?::integer[], ?::text[], ?::jsonb[], ?::jsonb[],
+                ?::timestamptz[], ?::timestamptz[], ?::timestamptz[])
+              AS given (agent_id, read_at, wave, from_ref, to_ref, status, reason, message, attempt,
+                executor_ref, progress, observations, started_at, verified_at, finished_at))
+            UPDATE rollout_targets t SET wave = own.wave, from_ref = own.from_ref,
+              to_ref = own.to_ref, status = own.status, reason = own.reason, message = own.message,
+              attempt = own.attempt, executor_ref = own.executor_ref, progress = own.progress,
+              observations = own.observations, started_at = own.started_at,
+              verified_at = own.verified_at, finished_at = own.finished_at,
+              updated_at = GREATEST(?, t.updated_at + interval '1 microsecond')
+            FROM own WHERE t.ctid = own.place AND t.updated_at = own.read_at
             """;
 
     static final String END =

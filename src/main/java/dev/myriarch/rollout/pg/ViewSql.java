@@ -4,49 +4,71 @@ import dev.myriarch.rollout.RolloutKind;
 
 /** The statements that join rollouts and agents. */
 final class ViewSql {
-    private static final String TARGETS_AND_AGENTS =
-            "SELECT "
-                    + TargetSql.COLUMNS
-                    + ", "
-                    + AgentViewRow.COLUMNS
-                    + """
-                     FROM rollout_targets t LEFT JOIN agents a ON a.id = t.agent_id
-                    WHERE t.rollout_id = ?
-                    """;
+    private static final String COLUMNS =
+            "SELECT " + TargetSql.COLUMNS + ", " + AgentViewRow.COLUMNS;
 
-    /** The same with the updater that {@link dev.myriarch.agent.AgentLinks#updater} names. */
-    private static final String TARGETS_AND_UPDATERS =
-            "SELECT "
-                    + TargetSql.COLUMNS
-                    + ", "
-                    + AgentViewRow.COLUMNS
-                    + ", "
-                    + UpdaterViewRow.COLUMNS
-                    + """
-                     FROM rollout_targets t LEFT JOIN agents a ON a.id = t.agent_id
-                    LEFT JOIN LATERAL (
-                      SELECT * FROM agents WHERE linked_collector = a.id
-                      ORDER BY online DESC, connected_at DESC NULLS LAST, id LIMIT 1) u ON true
-                    WHERE t.rollout_id = ?
-                    """;
+    /** The one that {@link dev.myriarch.agent.AgentLinks#updater} names. */
+    private static final String UPDATER =
+            """
+             LEFT JOIN LATERAL (
+              SELECT * FROM agents WHERE linked_collector = a.id
+              ORDER BY online DESC, connected_at DESC NULLS LAST, id LIMIT 1) u ON true
+            """;
+
+    private static final String OF_ROLLOUT =
+            """
+             FROM (SELECT * FROM rollout_targets WHERE rollout_id = ?) t
+            LEFT JOIN agents a ON a.id = t.agent_id
+            """;
+
+    /** Each by its key, see {@link TargetSql#UPDATE}. */
+    private static final String OF_AGENTS =
+            """
+             FROM (SELECT DISTINCT id FROM unnest(?::uuid[]) AS id) wanted
+            CROSS JOIN LATERAL (SELECT * FROM rollout_targets
+              WHERE rollout_id = (SELECT ?::uuid) AND agent_id = wanted.id LIMIT 1) t
+            LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.id LIMIT 1) a ON true
+            """;
+
+    private static final String NEEDED = "t.status = ANY (?) AND (? OR t.wave <= ?)";
 
     private static final String IN_ORDER = " ORDER BY t.wave, t.host_name, t.agent_id";
 
     /** Those in some statuses, in all waves or up to one. */
     static String targets(RolloutKind kind) {
-        return from(kind) + " AND t.status = ANY (?) AND (? OR t.wave <= ?)" + IN_ORDER;
+        return select(kind, OF_ROLLOUT) + " WHERE " + NEEDED + IN_ORDER;
     }
 
     static String targetsOfAgents(RolloutKind kind) {
-        return from(kind) + " AND t.agent_id = ANY (?)" + IN_ORDER;
+        return select(kind, OF_AGENTS) + IN_ORDER;
     }
 
-    private static String from(RolloutKind kind) {
+    private static String select(RolloutKind kind, String from) {
         return switch (kind) {
-            case CONFIG -> TARGETS_AND_AGENTS;
-            case VERSION -> TARGETS_AND_UPDATERS;
+            case CONFIG -> COLUMNS + from;
+            case VERSION -> COLUMNS + ", " + UpdaterViewRow.COLUMNS + from + UPDATER;
         };
     }
+
+    static final String STATUSES =
+            "SELECT t.agent_id, t.status FROM rollout_targets t WHERE t.rollout_id = ? AND "
+                    + NEEDED
+                    + IN_ORDER;
+
+    /** The running targets that end first and last, and some of each wait. */
+    static final String SAMPLE =
+            """
+            WITH open AS MATERIALIZED (
+              SELECT agent_id, status, started_at, verified_at FROM rollout_targets
+              WHERE rollout_id = ? AND wave <= ?
+                AND status IN ('pending', 'waiting_window', 'in_progress', 'verifying'))
+            (SELECT agent_id FROM open WHERE status = 'in_progress' ORDER BY started_at DESC LIMIT 20)
+            UNION (SELECT agent_id FROM open WHERE status = 'verifying' ORDER BY verified_at LIMIT 20)
+            UNION (SELECT agent_id FROM open WHERE status = 'verifying' ORDER BY verified_at DESC LIMIT 20)
+            UNION (SELECT agent_id FROM open WHERE status = 'pending' LIMIT 100)
+            UNION (SELECT agent_id FROM open WHERE status = 'waiting_window'
+              ORDER BY uuid_hash(agent_id) LIMIT 300)
+            """;
 
     /** Agents of a site that is in no attribute are one site. */
     static final String WAITING =
@@ -63,23 +85,23 @@ final class ViewSql {
 
     /** A target that is to get something else by now; one is enough. */
     static final String OUTDATED =
-            TARGETS_AND_AGENTS
+            select(RolloutKind.CONFIG, OF_ROLLOUT)
                     + """
-                     AND t.status = ANY (?) AND a.fleet_name = ? AND a.assigned_config_hash <> t.to_ref
+                    WHERE t.status = ANY (?) AND a.fleet_name = ? AND a.assigned_config_hash <> t.to_ref
                     LIMIT 1
                     """;
 
     /** Only an executor gives a reason to a target that was not started. */
     static final String HELD_BY_EXECUTOR =
-            TARGETS_AND_UPDATERS
-                    + " AND t.wave = ? AND t.status = 'pending' AND t.reason <> ''"
+            select(RolloutKind.VERSION, OF_ROLLOUT)
+                    + " WHERE t.wave = ? AND t.status = 'pending' AND t.reason <> ''"
                     + IN_ORDER
                     + " LIMIT 1";
 
     /** During a rollback the target's reason says why it failed, so the wait is noted beside it. */
     static final String AWAITING_MERGE_BACK =
-            TARGETS_AND_UPDATERS
-                    + " AND t.wave <= ? AND t.status NOT IN ('skipped', 'cancelled')"
+            select(RolloutKind.VERSION, OF_ROLLOUT)
+                    + " WHERE t.wave <= ? AND t.status NOT IN ('skipped', 'cancelled')"
                     + " AND t.observations -> 'deferral' ->> 'code' = 'merge'"
                     + IN_ORDER
                     + " LIMIT 1";
@@ -100,19 +122,21 @@ final class ViewSql {
 
     /**
      * A failed rollout waits for an operator. In a rollout of versions, updaters and executors have
-     * a say too, so it never looks as before.
+     * a say too, so it never looks as before. News is what the earlier snapshot did not see:
+     * transactions that began after it, or were under way.
      */
     static final String MOVING =
             """
-            SELECT r.id, concat_ws(' ', r.updated_at, s.state,
-              CASE WHEN r.kind = 'version' THEN clock_timestamp() END) AS state
-            FROM rollouts r CROSS JOIN LATERAL (
-              SELECT concat_ws(' ', count(*), count(a.id), count(a.failed_config_hash),
-                count(*) FILTER (WHERE a.config_proof = 'differs'),
-                sum((extract(epoch FROM a.updated_at) * 1000000)::bigint)) AS state
-              FROM rollout_targets t LEFT JOIN agents a ON a.id = t.agent_id
-              WHERE t.rollout_id = r.id
-                AND t.status IN ('pending', 'waiting_window', 'in_progress', 'verifying')) s
+            WITH news AS MATERIALIZED (
+              SELECT rollout_id, string_agg(agent_id::text, ' ') AS agents FROM (
+                SELECT * FROM rollout_news WHERE changed_in >= pg_snapshot_xmax(?::pg_snapshot)
+                  AND changed_in < pg_snapshot_xmax(pg_current_snapshot())
+                UNION ALL SELECT * FROM rollout_news
+                WHERE changed_in = ANY (ARRAY(SELECT pg_snapshot_xip(?::pg_snapshot)))) AS unseen
+              GROUP BY rollout_id)
+            SELECT r.id, news.agents, pg_current_snapshot()::text AS mark,
+              concat_ws(' ', r.updated_at, CASE WHEN r.kind = 'version' THEN clock_timestamp() END) AS state
+            FROM rollouts r LEFT JOIN news ON news.rollout_id = r.id
             WHERE r.status IN ('pending', 'running', 'waiting_approval', 'paused', 'rolling_back')
             ORDER BY r.created_at, r.id
             """;

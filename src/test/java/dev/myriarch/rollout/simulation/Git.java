@@ -29,6 +29,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,7 +111,7 @@ final class Git {
     Goal goal(String fleet) {
         return new Goal(
                 "",
-                "%06x".formatted(commit),
+                HexFormat.of().toHexDigits(commit, 6),
                 RolloutOrigin.GITOPS,
                 "gitops",
                 "",

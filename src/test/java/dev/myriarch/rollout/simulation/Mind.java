@@ -1,5 +1,7 @@
 package dev.myriarch.rollout.simulation;
 
+import dev.myriarch.domain.AgentId;
+import dev.myriarch.rollout.Agenda;
 import dev.myriarch.rollout.Decision;
 import dev.myriarch.rollout.EngineEvent;
 import dev.myriarch.rollout.FleetView;
@@ -7,11 +9,21 @@ import dev.myriarch.rollout.RolloutDecider;
 import dev.myriarch.rollout.RolloutPlanner;
 import dev.myriarch.rollout.RolloutView;
 import java.time.Instant;
+import java.util.List;
 
 /** Decides for the replicas: the real code, or {@link PlantedMistake} around it. */
 interface Mind {
     /** The real code. */
     Mind REAL = new Mind() {};
+
+    /** Whether every second run divides its rollouts as if they were large. */
+    default boolean divides() {
+        return true;
+    }
+
+    default void hear(Agenda agenda, List<AgentId> news) {
+        agenda.hear(news);
+    }
 
     default Decision plan(FleetView view, Instant now) {
         return RolloutPlanner.plan(view, now);

@@ -1,8 +1,10 @@
 package dev.myriarch.rollout.simulation;
 
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.gitops.RolloutPolicy.FailureThreshold;
 import dev.myriarch.gitops.RolloutPolicy.Gates;
+import dev.myriarch.rollout.Agenda;
 import dev.myriarch.rollout.AgentView;
 import dev.myriarch.rollout.AgentView.Link;
 import dev.myriarch.rollout.AgentView.Place;
@@ -225,6 +227,17 @@ enum PlantedMistake implements Mind {
                     : real;
         }
     },
+    MISSES_THE_NEWS {
+        @Override
+        public boolean divides() {
+            return true;
+        }
+
+        @Override
+        public void hear(Agenda agenda, List<AgentId> news) {
+            agenda.hear(news.stream().skip(1).toList());
+        }
+    },
     OFFERS_NOTHING {
         @Override
         Decision decision(Decision real) {
@@ -285,6 +298,12 @@ enum PlantedMistake implements Mind {
                         of.readAt(),
                         of.changes().stream().flatMap(each -> change(each).stream()).toList())
                 : real;
+    }
+
+    /** A rule has to find the mistake, not an agenda that knows better. */
+    @Override
+    public boolean divides() {
+        return false;
     }
 
     @Override

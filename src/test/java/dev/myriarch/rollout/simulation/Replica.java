@@ -1,6 +1,8 @@
 package dev.myriarch.rollout.simulation;
 
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.ActionRules;
+import dev.myriarch.rollout.Agenda;
 import dev.myriarch.rollout.Decision;
 import dev.myriarch.rollout.Effect;
 import dev.myriarch.rollout.EngineEvent;
@@ -8,10 +10,16 @@ import dev.myriarch.rollout.FleetView;
 import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutKind;
 import dev.myriarch.rollout.RolloutView;
+import dev.myriarch.rollout.TargetStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -22,11 +30,16 @@ final class Replica {
     private static final EngineEvent TICK = new EngineEvent.Tick();
     private static final int ROUNDS = 50;
 
+    /** Targets of one decision in the runs that divide their rollouts. */
+    private static final int PART = 2;
+
     private final World world;
     private final Chance chance;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Set<Object> busy = new HashSet<>();
+    private final Map<RolloutId, Agenda> agendas = new HashMap<>();
+    private final Map<RolloutId, Integer> heard = new HashMap<>();
     private Duration skew = Duration.ZERO;
     private boolean isAlive = true;
     private boolean leads;
@@ -62,6 +75,7 @@ final class Replica {
         leads = false;
         life++;
         busy.clear();
+        agendas.clear();
     }
 
     void begin() {
@@ -134,14 +148,19 @@ final class Replica {
         }
         long read = world.store().writes();
         BrokenRule.unless(round < ROUNDS, "%s is due at once for ever", id);
+        Optional<Agenda.Part> part = part(view.get());
+        RolloutView seen = part.map(each -> only(view.get(), each.agents())).orElse(view.get());
+        EngineEvent tick = part.<EngineEvent>map(Agenda.Part::tick).orElse(TICK);
         then(() -> {
             Instant now = clock();
-            Decision decision = world.mind().decide(view.get(), TICK, now);
+            Decision decision = world.mind().decide(seen, tick, now);
             boolean written = world.write(decision, Optional.of(TICK), now);
             if (written) {
+                part.ifPresent(_ -> agenda(id).learn(seen, decision, now));
                 follow(decision);
             }
-            if (written && decision.wakeAt().filter(at -> !at.isAfter(now)).isEmpty()) {
+            boolean isAtOnce = decision.wakeAt().filter(at -> !at.isAfter(now)).isPresent();
+            if (written && part.map(each -> each.isLast(decision, now)).orElse(!isAtOnce)) {
                 busy.remove(id);
                 boolean isAsRead =
                         world.store().writes() == read + (decision.changes().isEmpty() ? 0 : 1)
@@ -153,6 +172,36 @@ final class Replica {
                 advance(id, round + 1);
             }
         });
+    }
+
+    private Agenda agenda(RolloutId id) {
+        return agendas.computeIfAbsent(id, _ -> new Agenda(PART));
+    }
+
+    private Optional<Agenda.Part> part(RolloutView whole) {
+        RolloutId id = whole.rollout().id();
+        if (world.seed() % 2 == 0 || !world.mind().divides() || !agenda(id).divides(whole)) {
+            return Optional.empty();
+        }
+        List<AgentId> news = world.store().news(heard.getOrDefault(id, 0));
+        heard.merge(id, news.size(), Integer::sum);
+        world.mind().hear(agenda(id), news);
+        return Optional.of(agenda(id).next(whole, clock(), () -> statuses(whole)));
+    }
+
+    private static SequencedMap<AgentId, TargetStatus> statuses(RolloutView whole) {
+        SequencedMap<AgentId, TargetStatus> statuses = new LinkedHashMap<>();
+        whole.targets()
+                .forEach(each ->
+                        statuses.put(each.target().agent(), each.target().state().status()));
+        return statuses;
+    }
+
+    private static RolloutView only(RolloutView whole, List<AgentId> agents) {
+        return whole.with(
+                whole.targets().stream()
+                        .filter(each -> agents.contains(each.target().agent()))
+                        .toList());
     }
 
     /** Somebody asks this replica for something. */

@@ -36,7 +36,15 @@ final class Simulate {
                 failures.forEach(System.err::println);
                 System.exit(1);
             }
-            System.out.println((first + count - 1) + " of " + last + " runs, every rule holds");
+            long seconds =
+                    ProcessHandle.current().info().totalCpuDuration().orElseThrow().toSeconds();
+            System.out.println(
+                    (first + count - 1)
+                            + " of "
+                            + last
+                            + " runs, every rule holds ("
+                            + seconds
+                            + " s of CPU)");
         }
     }
 

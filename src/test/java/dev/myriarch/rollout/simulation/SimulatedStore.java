@@ -18,12 +18,14 @@ import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.TargetView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -40,8 +42,10 @@ final class SimulatedStore {
 
     private final Map<AgentId, AgentRow> agents =
             new TreeMap<>(Comparator.comparing(AgentId::uuid));
-    private final Map<RolloutId, KeptRollout> rollouts = new LinkedHashMap<>();
+    private final SequencedMap<RolloutId, KeptRollout> rollouts = new LinkedHashMap<>();
     private final Map<RolloutId, PolicySnapshot> policies = new HashMap<>();
+    private final List<AgentId> news = new ArrayList<>();
+    private List<KeptRollout> live = List.of();
     private long writes;
 
     /** How often something was written. */
@@ -61,11 +65,18 @@ final class SimulatedStore {
     void put(AgentRow row) {
         writes++;
         agents.put(row.id(), row);
+        news.add(row.id());
     }
 
     void remove(AgentId id) {
         writes++;
         agents.remove(id);
+        news.add(id);
+    }
+
+    /** The agents that were written, without the first ones. */
+    List<AgentId> news(int known) {
+        return List.copyOf(news.subList(known, news.size()));
     }
 
     /** The oldest first. */
@@ -74,9 +85,7 @@ final class SimulatedStore {
     }
 
     List<KeptRollout> live() {
-        return rollouts.values().stream()
-                .filter(kept -> kept.rollout().state().status().isLive())
-                .toList();
+        return live;
     }
 
     Optional<KeptRollout> find(RolloutId id) {
@@ -139,12 +148,12 @@ final class SimulatedStore {
     }
 
     private boolean isReplaced(Rollout rollout) {
-        return rollouts.values().stream()
-                .map(KeptRollout::rollout)
-                .filter(other -> other.change().fleet().equals(rollout.change().fleet()))
-                .reduce((_, newer) -> newer)
-                .filter(newest -> !newest.id().equals(rollout.id()))
-                .isPresent();
+        for (KeptRollout kept : rollouts.sequencedValues().reversed()) {
+            if (kept.rollout().change().fleet().equals(rollout.change().fleet())) {
+                return !kept.rollout().id().equals(rollout.id());
+            }
+        }
+        return false;
     }
 
     /** Agents of a fleet that are not offered what Git has for them. */
@@ -161,17 +170,15 @@ final class SimulatedStore {
     /** The newest one in a rollout of the fleet that the agent is in. */
     Optional<LatestTarget> latest(AgentId agent) {
         Optional<String> fleet = agent(agent).flatMap(row -> row.view().fleet());
-        return rollouts.values().stream()
-                .filter(kept -> fleet.equals(Optional.of(kept.rollout().change().fleet())))
-                .filter(kept -> kept.targets().containsKey(agent))
-                .reduce((_, newer) -> newer)
-                .flatMap(kept ->
-                        Optional.ofNullable(kept.targets().get(agent))
-                                .map(target ->
-                                        new LatestTarget(
-                                                kept.rollout().id(),
-                                                kept.rollout().state().status(),
-                                                target)));
+        for (KeptRollout kept : rollouts.sequencedValues().reversed()) {
+            Rollout rollout = kept.rollout();
+            RolloutTarget target = kept.targets().get(agent);
+            if (target != null && fleet.equals(Optional.of(rollout.change().fleet()))) {
+                return Optional.of(
+                        new LatestTarget(rollout.id(), rollout.state().status(), target));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Rollouts and agents as a decision leaves them; empty when it does not find what it read. */
@@ -231,6 +238,11 @@ final class SimulatedStore {
         writes++;
         rollouts.putAll(written.rollouts());
         agents.putAll(written.agents());
+        news.addAll(written.agents().keySet());
+        live =
+                rollouts.values().stream()
+                        .filter(kept -> kept.rollout().state().status().isLive())
+                        .toList();
     }
 
     /** What a decision changes. */

@@ -39,6 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -63,7 +64,7 @@ final class VersionRun {
     private final Chance chance;
     private final Schedule schedule = new Schedule(Instant.parse("2026-05-01T12:00:00Z"));
     private final Map<AgentId, TestAgent> agents = new LinkedHashMap<>();
-    private final Map<RolloutId, KeptRollout> rollouts = new LinkedHashMap<>();
+    private final SequencedMap<RolloutId, KeptRollout> rollouts = new LinkedHashMap<>();
     private final Outsider outsider;
     private final List<Leader> leaders = new ArrayList<>();
     private final PolicySnapshot policy;
@@ -223,13 +224,16 @@ final class VersionRun {
     }
 
     private Optional<Rollout> newest() {
-        return rollouts.values().stream().map(KeptRollout::rollout).reduce((_, last) -> last);
+        return Optional.ofNullable(rollouts.lastEntry()).map(last -> last.getValue().rollout());
     }
 
     private Optional<KeptRollout> live() {
-        return rollouts.values().stream()
-                .filter(kept -> kept.rollout().state().status().isLive())
-                .findFirst();
+        for (KeptRollout kept : rollouts.values()) {
+            if (kept.rollout().state().status().isLive()) {
+                return Optional.of(kept);
+            }
+        }
+        return Optional.empty();
     }
 
     private String states() {
@@ -372,14 +376,15 @@ final class VersionRun {
     }
 
     private Optional<LatestTarget> latest(AgentId agent) {
-        return rollouts.values().stream()
-                .filter(kept -> kept.targets().containsKey(agent))
-                .reduce((_, last) -> last)
-                .map(kept ->
+        for (KeptRollout kept : rollouts.sequencedValues().reversed()) {
+            RolloutTarget found = kept.targets().get(agent);
+            if (found != null) {
+                return Optional.of(
                         new LatestTarget(
-                                kept.rollout().id(),
-                                kept.rollout().state().status(),
-                                Optional.ofNullable(kept.targets().get(agent)).orElseThrow()));
+                                kept.rollout().id(), kept.rollout().state().status(), found));
+            }
+        }
+        return Optional.empty();
     }
 
     private RolloutView view(RolloutId id, EngineEvent event, boolean isBusy) {

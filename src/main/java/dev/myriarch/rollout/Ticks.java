@@ -1,0 +1,158 @@
+package dev.myriarch.rollout;
+
+import dev.myriarch.rollout.RolloutView.Surroundings;
+import dev.myriarch.rollout.RolloutViews.Moving;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Lets live rollouts go on, and remembers what spares it work: which of them had nothing to do, and
+ * the {@link Agenda} of each large one. A new leader starts empty and looks at everything.
+ * Thread-safe.
+ */
+final class Ticks {
+    /** Targets of one transaction, for which their agents cannot report. */
+    static final int PART = 500;
+
+    /** Decisions about one rollout before the others have their turn. */
+    private static final int ROUNDS = 100;
+
+    /** A waiting target says that its window has closed when somebody looks, without any event. */
+    private static final Duration LONGEST = Duration.ofMinutes(1);
+
+    private final RolloutViews views;
+    private final InstantSource clock;
+    private final Function<RolloutId, Surroundings> surroundings;
+    private final Predicate<Decision> write;
+
+    /** Held for a whole tick: news that one tick has read, another would miss. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    private final Map<RolloutId, Quiet> quiet = new ConcurrentHashMap<>();
+    private final Map<RolloutId, Agenda> agendas = new HashMap<>();
+    private Optional<String> mark = Optional.empty();
+
+    /**
+     * @param state before the last decisions
+     * @param until something is due then in any case
+     */
+    private record Quiet(String state, Surroundings around, Instant until) {}
+
+    /**
+     * @param write says false when somebody else was faster
+     */
+    Ticks(
+            RolloutViews views,
+            InstantSource clock,
+            Function<RolloutId, Surroundings> surroundings,
+            Predicate<Decision> write) {
+        this.views = views;
+        this.clock = clock;
+        this.surroundings = surroundings;
+        this.write = write;
+    }
+
+    void tick() {
+        List<RuntimeException> failures = new ArrayList<>();
+        turn.lock();
+        try {
+            for (Moving rollout : listen()) {
+                if (!isQuiet(rollout)) {
+                    RolloutRunner.attempt(failures, () -> advance(rollout));
+                }
+            }
+        } finally {
+            turn.unlock();
+        }
+        RolloutRunner.rethrow(failures);
+    }
+
+    /** When to look at one of them again, also without an event. */
+    Optional<Instant> next() {
+        return quiet.values().stream().map(Quiet::until).min(Instant::compareTo);
+    }
+
+    private List<Moving> listen() {
+        List<Moving> moving = views.moving(mark);
+        List<RolloutId> ids = moving.stream().map(Moving::id).toList();
+        quiet.keySet().retainAll(ids);
+        agendas.keySet().retainAll(ids);
+        for (Moving rollout : moving) {
+            if (!rollout.news().isEmpty()) {
+                quiet.remove(rollout.id());
+                agenda(rollout.id()).hear(rollout.news());
+            }
+        }
+        mark = moving.stream().map(Moving::mark).findFirst();
+        return moving;
+    }
+
+    private Agenda agenda(RolloutId id) {
+        return agendas.computeIfAbsent(id, _ -> new Agenda(PART));
+    }
+
+    private boolean isQuiet(Moving rollout) {
+        Quiet known = quiet.get(rollout.id());
+        return known != null
+                && known.state().equals(rollout.state())
+                && known.around().equals(surroundings.apply(rollout.id()))
+                && clock.instant().isBefore(known.until());
+    }
+
+    private void advance(Moving rollout) {
+        RolloutId id = rollout.id();
+        Instant begin = clock.instant();
+        for (int round = 0; round < ROUNDS; round++) {
+            Surroundings around = surroundings.apply(id);
+            // It stays due when the rounds run out, or one of them fails.
+            quiet.put(id, new Quiet(rollout.state(), around, begin));
+            Optional<RolloutView> view = views.view(id, List.of(), around);
+            if (view.isEmpty()) {
+                return;
+            }
+            Optional<Decision> last =
+                    agenda(id).divides(view.get())
+                            ? decidePart(view.get(), begin)
+                            : decideWhole(view.get());
+            if (last.isPresent()) {
+                Instant longest = clock.instant().plus(LONGEST);
+                Instant until = last.get().wakeAt().filter(longest::isAfter).orElse(longest);
+                quiet.put(id, new Quiet(rollout.state(), around, until));
+                return;
+            }
+        }
+    }
+
+    /** Empty when another decision has to follow at once. */
+    private Optional<Decision> decideWhole(RolloutView bare) {
+        RolloutView view = views.whole(bare);
+        Instant now = clock.instant();
+        Decision decision = RolloutDecider.decide(view, new EngineEvent.Tick(), now);
+        boolean isLast =
+                write.test(decision) && decision.wakeAt().filter(at -> !at.isAfter(now)).isEmpty();
+        return isLast ? Optional.of(decision) : Optional.empty();
+    }
+
+    private Optional<Decision> decidePart(RolloutView bare, Instant begin) {
+        Agenda agenda = agenda(bare.rollout().id());
+        Agenda.Part part = agenda.next(bare, begin, () -> views.statuses(bare.rollout()));
+        RolloutView view = views.with(bare, part.agents());
+        Instant now = clock.instant();
+        Decision decision = RolloutDecider.decide(view, part.tick(), now);
+        if (!write.test(decision)) {
+            return Optional.empty();
+        }
+        agenda.learn(view, decision, clock.instant());
+        return part.isLast(decision, now) ? Optional.of(decision) : Optional.empty();
+    }
+}

@@ -1,0 +1,35 @@
+package dev.myriarch.rollout.pg;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.db.Jdbc;
+import dev.myriarch.testing.TestDatabase;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** A column that the engine reads and the trigger does not know would hold up rollouts. */
+final class NewsColumnsPgTest {
+    @Test
+    void whateverTheEngineReadsOfAnAgentMakesNews() {
+        List<String> read =
+                Pattern.compile("\\ba\\.(?!id\\b|created_at)(\\w+)")
+                        .matcher(AgentViewRow.COLUMNS)
+                        .results()
+                        .map(match -> match.group(1))
+                        .toList();
+        try (TestDatabase test = TestDatabase.create()) {
+            List<String> watched =
+                    test.database()
+                            .list(
+                                    """
+                                    SELECT attname::text AS name FROM pg_trigger JOIN pg_attribute
+                                      ON attrelid = tgrelid AND attnum = ANY (tgattr) WHERE tgname = 'rollout_news_note'
+                                    """,
+                                    Jdbc.Binder.NONE,
+                                    row -> row.text("name"));
+
+            assertThat(watched).isNotEmpty().hasSameElementsAs(read);
+        }
+    }
+}
