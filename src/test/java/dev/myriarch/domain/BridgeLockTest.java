@@ -51,6 +51,6 @@ final class BridgeLockTest {
     @Test
     void contradictionStaysLocked() {
         assertThat(BridgeLock.configLock(STANDALONE, OPERATOR, true))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("contradicting"));
+                .hasValueSatisfying(reason -> assertThat(reason).contains("conflicting"));
     }
 }

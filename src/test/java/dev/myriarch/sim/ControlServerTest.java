@@ -103,7 +103,7 @@ class ControlServerTest {
     void onlyThisMachineGetsThereAndNoPageOfAnotherSite() throws Exception {
         assertThatThrownBy(() -> ControlServer.control("0.0.0.0:9092", simulation))
                 .isInstanceOf(SimException.class)
-                .hasMessageContaining("write 127.0.0.1:9092");
+                .hasMessageContaining("use 127.0.0.1:9092");
         try (Socket socket =
                 new Socket(
                         InetAddress.getLoopbackAddress(),

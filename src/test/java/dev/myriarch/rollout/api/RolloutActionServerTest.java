@@ -181,7 +181,7 @@ final class RolloutActionServerTest {
         List<HttpResponse<String>> answers = race("pause", "{\"expectedStatus\":\"running\"}");
 
         assertThat(answers).extracting(HttpResponse::statusCode).containsExactly(200, 409);
-        assertThat(answers.getLast().body()).contains("is paused by now, not running any more");
+        assertThat(answers.getLast().body()).contains("is now paused, no longer running");
     }
 
     @ParameterizedTest
