@@ -93,7 +93,7 @@ class SettingsResolverTest {
     @Test
     void anUnknownOtlpSignalIsAnError() {
         assertThatThrownBy(() -> otlp(folder, "[profiles]"))
-                .hasMessageContaining("\"profiles\" is none of metrics, traces, logs");
+                .hasMessageContaining("\"profiles\" is not one of metrics, traces, logs");
     }
 
     private static Config otlp(Path headers, String signals) {

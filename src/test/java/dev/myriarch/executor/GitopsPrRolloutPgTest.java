@@ -428,7 +428,7 @@ class GitopsPrRolloutPgTest {
     @CsvSource({
         "'https://github.example.com/o/r/pull/', 'javascript:alert(1)//', 'merge the request from myriarch/'",
         "'https://github.example.com/o/r/pull/', 'https://x.example/\\u0000 ', 'merge the request from myriarch/'",
-        "'\"content\":\"', '\"content\":\"=x', 'no base64'",
+        "'\"content\":\"', '\"content\":\"=x', 'not valid base64'",
     })
     void aForgeThatLiesLeavesAReasonAndNothingElse(String truth, String lie, String message) {
         forge.lie(body -> body.replace(truth, lie));

@@ -369,7 +369,9 @@ final class GitopsSyncerPgTest {
         assertThat(syncer.sync())
                 .isInstanceOfSatisfying(
                         SyncOutcome.HeldBack.class,
-                        held -> assertThat(held.reason().message()).contains("6 of the 10 agents"));
+                        held ->
+                                assertThat(held.reason().message())
+                                        .contains("6 of the 10 assigned agents"));
 
         // Another leader, or another number of agents.
         losses = new FleetLosses.Losses(10, 5, 5);

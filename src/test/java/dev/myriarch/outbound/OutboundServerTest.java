@@ -317,7 +317,8 @@ final class OutboundServerTest {
                     write(socket, answer);
                 });
 
-        assertFails(Kind.BROKEN, "the connection to raw.test ended", () -> caller().send(get(uri)));
+        assertFails(
+                Kind.BROKEN, "the connection to raw.test closed", () -> caller().send(get(uri)));
     }
 
     @Test

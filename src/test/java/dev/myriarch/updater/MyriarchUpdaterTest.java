@@ -49,7 +49,7 @@ class MyriarchUpdaterTest {
     void validatesSettingsAndTheFilesThatTheyName() throws IOException {
         assertThat(run("config", "validate", "-c", settings(""))).isZero();
         assertThat(out.toString())
-                .startsWith("WARNING: server.endpoint: has no TLS")
+                .startsWith("WARNING: server.endpoint: does not use TLS")
                 .contains("OK: ");
 
         assertThat(run("config", "validate", "-c", settings(", tokenFile: /nowhere/token")))

@@ -89,7 +89,7 @@ final class PrometheusServerTest {
                 new Prometheus(outbound.http()::send, Duration.ofSeconds(30))
                         .ask(server(Optional.empty()), Optional.of(new Secret("s3cret")), "x", AT);
 
-        assertThat(reply.toString()).contains("127.0.0.1 answered 401").doesNotContain("s3cret");
+        assertThat(reply.toString()).contains("127.0.0.1 returned 401").doesNotContain("s3cret");
     }
 
     @Test

@@ -140,11 +140,11 @@ class UpdaterSettingsTest {
                                 relay: {site: a b, url: 'https://10.0.0.5:8485/x', maxBytesPerSecond: 9}
                                 """,
                                 Map.of("MYRIARCH_UPDATER_STATEDIRR", "x")))
-                .hasMessageContaining("server.endpoint: must be an address such as wss://")
+                .hasMessageContaining("server.endpoint: must be a URL such as wss://")
                 .hasMessageContaining("server.token: conflicts with server.tokenFile")
                 .hasMessageContaining("stateDir: must be an absolute path, and not here")
                 .hasMessageContaining("did you mean update?")
-                .hasMessageContaining("update.binary: must be the name of a file")
+                .hasMessageContaining("update.binary: must be a file name")
                 .hasMessageContaining(
                         "update.healthTimeout: is too short for 3 checks, one every 5s")
                 .hasMessageContaining("container.supervisorCommand: is missing")
