@@ -12,6 +12,10 @@ final class EarlierVersions {
     private final Forge forge;
     private final Batch.Order order;
     private final Map<String, String> byKey = new HashMap<>();
+
+    /** Count only if no merged request has the file: it may have changed since. */
+    private final Map<String, String> unmerged = new HashMap<>();
+
     private int wavesRead;
 
     EarlierVersions(Forge forge, Batch.Order order) {
@@ -30,16 +34,23 @@ final class EarlierVersions {
         while (!byKey.containsKey(key) && wavesRead <= order.wave()) {
             for (MergeRequest request :
                     new WaveBranches(order.rollout(), wavesRead, false).requests(forge)) {
-                request.edits().forEach((each, edit) -> byKey.putIfAbsent(each, edit.before()));
+                request.edits()
+                        .forEach((each, edit) -> {
+                            if (request.state() == MergeRequest.State.MERGED) {
+                                byKey.putIfAbsent(each, edit.before());
+                            } else {
+                                unmerged.put(each, edit.before());
+                            }
+                        });
             }
             wavesRead++;
         }
-        String before = byKey.get(key);
+        String before = byKey.containsKey(key) ? byKey.get(key) : unmerged.get(key);
         if (before != null && (before.isEmpty() || ImageTag.canBe(before))) {
             return before;
         }
-        if (declared.equals(order.version())) {
-            // Somebody changed it back by hand, so nothing will be written.
+        if (declared.isEmpty() || declared.equals(order.version())) {
+            // It was never changed, or changed back by hand, so nothing will be written.
             return declared;
         }
         throw new LaunchException(

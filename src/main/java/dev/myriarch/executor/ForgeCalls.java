@@ -114,9 +114,13 @@ final class ForgeCalls {
         }
         Optional<Duration> pause = pause(answer);
         if (pause.isPresent()) {
+            boolean isLimit = answer.status() == 403 || answer.status() == 429;
             throw busy(
-                    "%s returned %d and is rate limiting requests"
-                            .formatted(host(), answer.status()),
+                    "%s returned %d and is %s"
+                            .formatted(
+                                    host(),
+                                    answer.status(),
+                                    isLimit ? "rate limiting requests" : "temporarily unavailable"),
                     pause.get());
         }
         return answer;

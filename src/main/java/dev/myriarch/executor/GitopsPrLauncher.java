@@ -82,6 +82,10 @@ final class GitopsPrLauncher implements Launcher {
                         clock.instant());
         Answer rest;
         try {
+            if (order.isBack()) {
+                // First, or an update could be merged after its file was found unchanged.
+                closeRequests(order.rollout(), true);
+            }
             round.run(attempts, reported);
             return round.answers();
         } catch (ForgeBusyException e) {
@@ -129,14 +133,18 @@ final class GitopsPrLauncher implements Launcher {
             return;
         }
         try {
-            for (String branch : forge.branches(WaveBranches.prefix(rollout))) {
-                if (!isBack || !WaveBranches.leadsBack(branch)) {
-                    forge.find(branch).ifPresent(request -> record(rollout, ended(request)));
-                    forge.deleteBranch(branch);
-                }
-            }
+            closeRequests(rollout, isBack);
         } catch (ForgeBusyException e) {
             throw new LaunchException(e.text(), e);
+        }
+    }
+
+    private void closeRequests(UUID rollout, boolean keepsRollbacks) {
+        for (String branch : forge.branches(WaveBranches.prefix(rollout))) {
+            if (!keepsRollbacks || !WaveBranches.leadsBack(branch)) {
+                forge.find(branch).ifPresent(request -> record(rollout, ended(request)));
+                forge.deleteBranch(branch);
+            }
         }
     }
 

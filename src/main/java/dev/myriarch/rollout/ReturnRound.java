@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 
 /** The way back: every agent that was started gets again what it had before. */
 final class ReturnRound {
@@ -16,6 +17,7 @@ final class ReturnRound {
     /** From now on each tick goes on with it. */
     static void begin(Draft draft, String text) {
         ExecutorSteps.cancelAsked(draft);
+        includeMerging(draft);
         draft.change(
                 new RolloutChange.EndTargets(
                         EnumSet.of(TargetStatus.PENDING, TargetStatus.WAITING_WINDOW),
@@ -24,6 +26,24 @@ final class ReturnRound {
         draft.set(RolloutStatus.ROLLING_BACK, "rolling_back", "warning", text);
         draft.notify("rollout.rolling_back", text);
         draft.wake(draft.context().now());
+    }
+
+    /**
+     * A request may have been merged since the last look, and a paused rollout does not look at
+     * all. Its targets count as started, so the executor checks their files.
+     */
+    private static void includeMerging(Draft draft) {
+        Context context = draft.context();
+        for (TargetView each : context.targets()) {
+            RolloutTarget target = each.target();
+            if (Starts.isWaiting(target) && StartRules.isMerging(target)) {
+                draft.update(
+                        each,
+                        target.with(
+                                target.state().started(context.now(), Optional.empty()),
+                                target.observations().notBegun()));
+            }
+        }
     }
 
     static Decision decide(RolloutView view, Unseen unseen, Instant now) {

@@ -163,6 +163,48 @@ class GitopsPrRolloutPgTest {
                 .hasSize(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"github", "gitlab"})
+    void aMergeThatTheServerHasNotSeenYetIsRolledBack(String provider) {
+        start(provider, 1);
+        awaitEvent("somebody has to merge");
+        lab.act(OperatorAction.PAUSE);
+        forge.end(1, "merged");
+
+        Request back = rollBack();
+
+        assertThat(forge.file(back.branch(), file(1))).isEqualTo(VALUES.formatted("0.149.0"));
+        assertThat(lab.rollout().state().status()).isEqualTo(RolloutStatus.ROLLING_BACK);
+    }
+
+    @Test
+    void aRollbackBeforeTheMergeOnlyClosesTheRequest() {
+        start("github", 2);
+        awaitEvent("somebody has to merge");
+
+        lab.act(OperatorAction.ROLLBACK);
+
+        lab.await("the end", each -> each.state().status() == RolloutStatus.ROLLED_BACK);
+        assertThat(forge.requests()).extracting(Request::state).containsExactly("closed");
+        assertThat(forge.branches()).containsExactly("main");
+    }
+
+    @Test
+    void aRollbackRestoresWhatTheMergedRequestReplaced() {
+        forge.commit("main", file(1), VALUES.formatted("0.148.0"));
+        start("github", 1);
+        awaitEvent("pull/1");
+        forge.end(1, "closed");
+        later();
+        lab.awaitStates("host-1 failed");
+        forge.commit("main", file(1), VALUES.formatted("0.149.0"));
+        lab.act(OperatorAction.RETRY_FAILED);
+        awaitEvent("pull/2");
+        forge.end(2, "merged");
+
+        assertThat(forge.file(rollBack().branch(), file(1))).isEqualTo(VALUES.formatted("0.149.0"));
+    }
+
     @Test
     void eachWaveHasItsRequestAndOneRollbackUndoesAll() {
         policy =
@@ -283,12 +325,10 @@ class GitopsPrRolloutPgTest {
         int calls = forge.calls().size();
 
         lab.act(OperatorAction.ROLLBACK);
-        awaitEvent("is rate limiting requests");
+        awaitEvent("503 and is temporarily unavailable");
         lab.leader().runner().tick();
         assertThat(lab.leader().calls().isBusy(lab.rollout().id())).isFalse();
-        assertThat(forge.calls().stream().skip(calls))
-                .filteredOn(call -> call.contains("rollback"))
-                .hasSize(1);
+        assertThat(forge.calls().stream().skip(calls)).hasSize(1);
 
         forge.answer(Optional.empty());
         lab.clock().advance(Duration.ofMinutes(1));
