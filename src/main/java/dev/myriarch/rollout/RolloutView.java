@@ -115,13 +115,7 @@ public record RolloutView(
                     switch (requested.action()) {
                         case PAUSE, RESUME, APPROVE, OVERRIDE_FREEZE -> new Needed(Set.of(), false);
                         case ABORT -> new Needed(forAbort(rollout), true);
-                        case ROLLBACK ->
-                                new Needed(
-                                        EnumSet.of(
-                                                TargetStatus.FAILED,
-                                                TargetStatus.PENDING,
-                                                TargetStatus.WAITING_WINDOW),
-                                        true);
+                        case ROLLBACK -> new Needed(forRollback(rollout), true);
                         case RETRY_FAILED ->
                                 new Needed(
                                         EnumSet.of(
@@ -133,16 +127,25 @@ public record RolloutView(
         };
     }
 
+    /**
+     * Waiting targets matter only to an executor. An operator who had to read a whole fleet first
+     * would lose every race against the leader's next write.
+     */
+    private static Set<TargetStatus> forRollback(Rollout rollout) {
+        return rollout.change().kind() == RolloutKind.CONFIG
+                ? EnumSet.of(TargetStatus.FAILED)
+                : EnumSet.of(
+                        TargetStatus.FAILED, TargetStatus.PENDING, TargetStatus.WAITING_WINDOW);
+    }
+
     /** States of targets that an executor may be working on. */
     private static Set<TargetStatus> forAbort(Rollout rollout) {
-        Set<TargetStatus> statuses = EnumSet.of(TargetStatus.IN_PROGRESS, TargetStatus.VERIFYING);
-        if (rollout.change().kind() == RolloutKind.VERSION) {
-            statuses.addAll(
-                    rollout.state().status() == RolloutStatus.ROLLING_BACK
-                            ? TargetStatus.STARTED
-                            : TargetStatus.OPEN);
+        if (rollout.change().kind() == RolloutKind.CONFIG) {
+            return Set.of();
         }
-        return statuses;
+        return rollout.state().status() == RolloutStatus.ROLLING_BACK
+                ? TargetStatus.STARTED
+                : TargetStatus.OPEN;
     }
 
     private static Needed forTick(Rollout rollout) {

@@ -51,6 +51,7 @@ final class CheckSql {
                       WHERE o.agent_id = t.agent_id AND o.rollout_id <> t.rollout_id AND e.kind = r.kind
                       ORDER BY o.created_at DESC LIMIT 1), false)), '{}')
                     FROM agents a WHERE t.rollout_id = ? AND t.wave = ? AND a.id = t.agent_id
+                      AND t.agent_id BETWEEN ? AND ?
                     """;
 
     /** A replica of a version without checks may have begun the wave. */
@@ -108,7 +109,7 @@ final class CheckSql {
 
     static boolean noteBefore(Jdbc jdbc, RolloutId rollout, int wave) {
         Jdbc.Binder ofWave = parameters -> parameters.uuid(rollout.uuid()).integer(wave);
-        jdbc.update(NOTE_ERRORS, ofWave);
+        Pieces.updateTargets(jdbc, rollout, NOTE_ERRORS, ofWave);
         return jdbc.update(DRAW_HOSTS, ofWave) == 1;
     }
 }

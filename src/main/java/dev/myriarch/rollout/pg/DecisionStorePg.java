@@ -182,18 +182,19 @@ public final class DecisionStorePg implements DecisionStore {
         List<UUID> ids = offers.stream().map(offer -> offer.agent().uuid()).toList();
         List<UUID> _ =
                 transaction.list(LOCK, parameters -> parameters.uuids(ids), row -> row.uuid("id"));
-        if (transaction.update(OFFER, binder(ids, offers, now)) != offers.size()) {
-            throw new MissedException();
+        for (List<Change.OfferConfig> piece : Pieces.of(offers)) {
+            if (transaction.update(OFFER, binder(piece, now)) != piece.size()) {
+                throw new MissedException();
+            }
         }
     }
 
-    private static Jdbc.Binder binder(
-            List<UUID> ids, List<Change.OfferConfig> offers, Instant now) {
+    private static Jdbc.Binder binder(List<Change.OfferConfig> offers, Instant now) {
         return parameters ->
                 parameters
                         .instant(now)
                         .instant(now)
-                        .uuids(ids)
+                        .uuids(offers.stream().map(offer -> offer.agent().uuid()).toList())
                         .texts(offers.stream().map(Change.OfferConfig::fleet).toList())
                         .optionalTexts(
                                 offers.stream()

@@ -89,6 +89,10 @@ final class RolloutWriter {
 
     /** False when one of them is a target already. */
     boolean addTargets(List<RolloutTarget> targets) {
+        return Pieces.of(targets).stream().allMatch(this::insertTargets);
+    }
+
+    private boolean insertTargets(List<RolloutTarget> targets) {
         List<Jdbc.Binder> binders =
                 targets.stream()
                         .collect(
@@ -137,7 +141,7 @@ final class RolloutWriter {
     }
 
     /**
-     * In their order; targets that follow each other are one statement, also when events stand
+     * In their order; targets that follow each other are written together, also when events stand
      * between them. False when one of them does not find what it expects.
      */
     boolean writeAll(List<RolloutChange> changes) {
@@ -159,7 +163,8 @@ final class RolloutWriter {
     private boolean updateTargets(List<RolloutTarget> targets) {
         List<RolloutTarget> all = List.copyOf(targets);
         targets.clear();
-        return all.isEmpty() || jdbc.update(TargetSql.UPDATE, update(all)) == all.size();
+        return Pieces.of(all).stream()
+                .allMatch(piece -> jdbc.update(TargetSql.UPDATE, update(piece)) == piece.size());
     }
 
     /** False when it does not find what it expects. */
@@ -296,7 +301,9 @@ final class RolloutWriter {
 
     /** None is fine too. */
     private boolean endTargets(RolloutChange.EndTargets end) {
-        jdbc.update(
+        Pieces.updateTargets(
+                jdbc,
+                id,
                 TargetSql.END,
                 parameters ->
                         parameters

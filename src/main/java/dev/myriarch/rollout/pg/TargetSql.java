@@ -53,7 +53,7 @@ final class TargetSql {
             """
             UPDATE rollout_targets SET status = ?, reason = ?, message = '', finished_at = ?,
               updated_at = GREATEST(?, updated_at + interval '1 microsecond')
-            WHERE rollout_id = ? AND status = ANY (?)
+            WHERE rollout_id = ? AND status = ANY (?) AND agent_id BETWEEN ? AND ?
             """;
 
     static final String CHANGES =

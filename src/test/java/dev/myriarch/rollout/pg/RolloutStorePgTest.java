@@ -321,6 +321,29 @@ class RolloutStorePgTest {
     }
 
     @Test
+    void noStatementWritesAllTargetsOfALargeRollout() {
+        int all = Pieces.MOST_ROWS + 2;
+        assertThat(STORE.create(rollout(ID, "linux", NOW), targets(all))).isTrue();
+        assertThat(rowsByStatement()).containsExactly(2, Pieces.MOST_ROWS);
+
+        assertThat(write(new RolloutChange.EndTargets(TargetStatus.OPEN, CANCELLED, "aborted")))
+                .isTrue();
+
+        assertThat(rowsByStatement()).containsExactly(2, Pieces.MOST_ROWS);
+        assertThat(STORE.find(ID).orElseThrow().counts().byStatus())
+                .isEqualTo(Map.of(CANCELLED, all));
+    }
+
+    /** PostgreSQL notes in each row which statement of its transaction wrote it. */
+    private static List<Integer> rowsByStatement() {
+        return DATABASE.database()
+                .list(
+                        "SELECT count(*)::integer AS n FROM rollout_targets GROUP BY cmin::text ORDER BY n",
+                        _ -> {},
+                        row -> row.integer("n"));
+    }
+
+    @Test
     void latecomersAreAddedOnce() {
         assertThat(STORE.create(rollout(ID, "linux", NOW), targets(1))).isTrue();
         assertThat(write(new RolloutChange.AddTargets(targets(2).subList(1, 2)))).isTrue();
