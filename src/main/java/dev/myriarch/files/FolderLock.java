@@ -10,6 +10,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +52,7 @@ public final class FolderLock implements AutoCloseable {
         }
         boolean locked = false;
         try {
-            FileChannel channel = FileChannel.open(real.resolve(NAME), options);
+            FileChannel channel = open(real.resolve(NAME), Set.of(options));
             try {
                 locked = channel.tryLock() != null;
             } finally {
@@ -65,6 +66,17 @@ public final class FolderLock implements AutoCloseable {
                 HELD.remove(real);
             }
         }
+    }
+
+    /** Any user who can read the file can take a shared lock on it, and keep the owner out. */
+    private static FileChannel open(Path file, Set<OpenOption> options) throws IOException {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? FileChannel.open(
+                        file,
+                        options,
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")))
+                : FileChannel.open(file, options);
     }
 
     /**

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,6 +95,9 @@ class MyriarchUpdaterTest {
         Path settings = Path.of(settings(""));
         Path collectors = Files.createDirectory(folder.resolve("bin"));
         try (FolderLock _ = FolderLock.tryLock(collectors).orElseThrow()) {
+            assertThat(Files.getPosixFilePermissions(collectors.resolve("lock")))
+                    .as("another user could lock the updater out")
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
             assertThatThrownBy(() -> RunCommand.run(settings, Runnable::run))
                     .isInstanceOf(ConfigException.class)
                     .hasMessageContaining("another updater is using " + collectors);
