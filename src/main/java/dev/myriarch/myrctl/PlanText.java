@@ -215,6 +215,9 @@ final class PlanText {
     }
 
     private static String lines(Value change) {
+        if (change.at("diff").equals(Value.of(""))) {
+            return "(only secrets change)\n";
+        }
         String diff = Fields.text(change, "diff");
         return diff.isEmpty()
                 ? "(not compared)\n"

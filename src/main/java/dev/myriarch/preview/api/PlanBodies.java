@@ -36,6 +36,11 @@ public record PlanBodies(RenderedConfigs rendered, SecretRedactor redactor) {
      */
     private static final int MOST_CHANGES = 10;
 
+    public PlanBodies {
+        // The caller writes one side of each comparison, and could fill it with guesses.
+        redactor = redactor.withoutKey();
+    }
+
     /**
      * @param preview empty for a revision that is not valid
      */
