@@ -100,26 +100,32 @@ public final class Housekeeping {
             case RENDERED_CONFIGS, EFFECTIVE_CONFIGS, COMPONENT_SETS -> {
                 Instant notedBefore = now.minus(least(period.get().dividedBy(2), NOTE_USE_EVERY));
                 repeat(() -> store.noteUse(kept, notedBefore, now, bounds.batch()));
-                repeat(() -> removeRows(kept, before));
+                repeat(() -> removeRows(kept, before, bounds.batch()));
             }
-            case AGENT_EVENTS, AUDIT_EVENTS, FINISHED_ROLLOUTS, GITOPS_SYNCS, EXPIRED_KEYS ->
-                    repeat(() -> removeRows(kept, before));
+            // Each takes its targets along, which can be a whole fleet.
+            case FINISHED_ROLLOUTS -> repeat(1, () -> removeRows(kept, before, 1));
+            case AGENT_EVENTS, AUDIT_EVENTS, GITOPS_SYNCS, EXPIRED_KEYS ->
+                    repeat(() -> removeRows(kept, before, bounds.batch()));
         }
     }
 
     private void repeat(IntSupplier step) throws InterruptedException {
+        repeat(bounds.batch(), step);
+    }
+
+    private void repeat(int rows, IntSupplier step) throws InterruptedException {
         for (int batch = 0; batch < bounds.batches(); batch++) {
             if (Thread.interrupted()) {
                 throw new InterruptedException("housekeeping was interrupted");
             }
-            if (step.getAsInt() < bounds.batch()) {
+            if (step.getAsInt() < rows) {
                 return;
             }
         }
     }
 
-    private int removeRows(Kept kept, Instant before) {
-        int count = store.delete(kept, before, bounds.batch());
+    private int removeRows(Kept kept, Instant before, int rows) {
+        int count = store.delete(kept, before, rows);
         observer.removed(kept, count);
         return count;
     }

@@ -113,6 +113,16 @@ class HousekeepingPgTest {
     }
 
     @Test
+    void eachRolloutIsABatchOfItsOwn() throws InterruptedException {
+        for (int number = 1; number <= 3; number++) {
+            rollout(number, "completed", 181);
+        }
+        housekeeping(PERIODS, 1_000, 2).run();
+
+        assertThat(count("rollouts")).isEqualTo(1);
+    }
+
+    @Test
     void onlyFinishedRolloutsEndWithAllThatBelongsToThem() throws InterruptedException {
         rollout(1, "completed", 181);
         rollout(2, "completed", 179);
