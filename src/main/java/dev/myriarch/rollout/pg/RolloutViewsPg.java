@@ -109,9 +109,16 @@ public final class RolloutViewsPg implements RolloutViews {
     public Optional<RolloutView> shown(RolloutId id, Surroundings around) {
         return view(id, List.of(), around)
                 .map(view ->
-                        view.rollout().counts().total() <= MOST_SHOWN
+                        isShownWhole(view.rollout())
                                 ? whole(view)
                                 : with(view, sample(view.rollout())));
+    }
+
+    /** On the way back of a version, targets that are final wait for their executor too. */
+    private static boolean isShownWhole(Rollout rollout) {
+        return rollout.counts().total() <= MOST_SHOWN
+                || (rollout.change().kind() == RolloutKind.VERSION
+                        && rollout.state().status() == RolloutStatus.ROLLING_BACK);
     }
 
     private List<AgentId> sample(Rollout rollout) {

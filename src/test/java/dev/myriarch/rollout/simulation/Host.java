@@ -193,7 +193,13 @@ final class Host {
 
     private void differ() {
         differsSince = world.now();
-        world.change(id, row -> row.with(row.agent().differs()));
+        // A comparison is about one offer, and says nothing of the next.
+        world.change(
+                id,
+                row ->
+                        row.desired().equals(Optional.of(config))
+                                ? row.with(row.agent().differs())
+                                : row);
     }
 
     private void start() {

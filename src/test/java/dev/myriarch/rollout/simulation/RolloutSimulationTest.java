@@ -23,6 +23,11 @@ class RolloutSimulationTest {
         assertThat(Simulation.run(5464, 29, Mind.REAL, false).broken()).isEmpty();
     }
 
+    @Test
+    void aDifferenceOfTheConfigurationBeforeIsNotHeldAgainstTheNext() {
+        assertThat(Simulation.run(3198, 26, Mind.REAL, false).broken()).isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource
     void aMistakeIsFound(PlantedMistake mistake) {

@@ -3,6 +3,7 @@ package dev.myriarch.rollout.simulation;
 import dev.myriarch.rollout.simulation.Simulation.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** The command behind {@code scripts/simulate}. */
 final class Simulate {
@@ -26,26 +27,30 @@ final class Simulate {
         }
         long before = arguments.length > 1 ? Long.parseLong(arguments[1]) : 0;
         long last = before + Long.parseLong(arguments[0]);
+        int broken = 0;
         for (long first = before + 1; first <= last; first += ROUND) {
             long count = Math.min(ROUND, last - first + 1);
             List<String> failures = new ArrayList<>(failures(first, count, Mind.REAL));
             for (long seed = first; seed < first + count; seed++) {
                 VersionRun.run(seed, VersionRun.Mistake.NONE).ifPresent(failures::add);
             }
-            if (!failures.isEmpty()) {
-                failures.forEach(System.err::println);
-                System.exit(1);
-            }
+            failures.forEach(System.err::println);
+            broken += failures.size();
             long seconds =
                     ProcessHandle.current().info().totalCpuDuration().orElseThrow().toSeconds();
-            System.out.println(
-                    (first + count - 1)
-                            + " of "
-                            + last
-                            + " runs, every rule holds ("
-                            + seconds
-                            + " s of CPU)");
+            String result = broken == 0 ? "every rule holds" : broken + " broke a rule";
+            System.out.printf(
+                    Locale.ROOT,
+                    "%d of %d runs, %s (%d s of CPU)%n",
+                    first + count - 1,
+                    last,
+                    result,
+                    seconds);
+            if (failures.size() >= MOST_FAILURES) {
+                break;
+            }
         }
+        System.exit(broken == 0 ? 0 : 1);
     }
 
     /** What went wrong, with the command that repeats it. */
