@@ -57,7 +57,7 @@ describe('adding a host', () => {
     });
     fireEvent.click(screen.getByLabelText(/From a file on the host/));
     fireEvent.click(screen.getByRole('button', { name: 'Show the command' }));
-    await screen.findByText(/fetches and checks the installer first/);
+    await screen.findByText(/is still fetching and verifying the installer/);
     api.restore();
     await screen.findByLabelText('Command', {}, { timeout: 8_000 });
   }, 15_000);
