@@ -72,6 +72,18 @@ final class LargeRolloutPgTest {
                                 .targets())
                 .hasSizeBetween(1, 500);
 
+        RolloutTarget last =
+                fleet.rollouts().targets(id).stream().filter(Starts::isWaiting).toList().getLast();
+        EngineEvent batch =
+                new EngineEvent.ExecutorNeeded(0, List.of(ExecutorSteps.next(last, false)));
+        assertThat(
+                        new RolloutViewsPg(database)
+                                .view(id, batch, RolloutView.Surroundings.calm(Duration.ZERO))
+                                .orElseThrow()
+                                .targets())
+                .as("a batch for an executor, and those that hold a slot")
+                .hasSize(1 + AT_ONCE);
+
         ask(id, OperatorAction.PAUSE);
         ask(id, OperatorAction.ROLLBACK);
         runner.tick();

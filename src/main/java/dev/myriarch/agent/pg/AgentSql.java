@@ -231,10 +231,11 @@ final class AgentSql {
             WHERE id = ?
             """;
 
+    /** A whole fleet can be in conflict after a mistake with tokens; later sweeps take the rest. */
     static final String FORGET_CONFLICTS =
             """
             UPDATE agents SET conflict_at = NULL, conflict_count = 0, conflict_reason = ''
-            WHERE conflict_at < ?
+            WHERE id = ANY (ARRAY(SELECT id FROM agents WHERE conflict_at < ? LIMIT 2000 FOR UPDATE SKIP LOCKED))
             RETURNING id
             """;
 

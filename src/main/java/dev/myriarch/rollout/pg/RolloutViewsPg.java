@@ -23,6 +23,7 @@ import dev.myriarch.rollout.RolloutViews;
 import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.TargetView;
 import dev.myriarch.rollout.UpdaterView;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,6 +50,9 @@ public final class RolloutViewsPg implements RolloutViews {
 
     @Override
     public Optional<RolloutView> view(RolloutId id, EngineEvent event, Surroundings around) {
+        if (event instanceof EngineEvent.ExecutorNeeded needed) {
+            return view(id, List.of(), around).map(bare -> with(bare, concerned(bare, needed)));
+        }
         return rollouts.find(id)
                 .map(rollout -> view(rollout, RolloutView.needed(rollout, event), around));
     }
@@ -81,6 +85,23 @@ public final class RolloutViewsPg implements RolloutViews {
     @Override
     public RolloutView whole(RolloutView view) {
         return view(view.rollout(), forTick(view.rollout()), view.surroundings());
+    }
+
+    /**
+     * The batch, and the targets that it competes with for slots; not the whole wave for each of
+     * its batches.
+     */
+    private List<AgentId> concerned(RolloutView view, EngineEvent.ExecutorNeeded needed) {
+        List<AgentId> agents = new ArrayList<>();
+        needed.updates().forEach(update -> agents.add(update.agent()));
+        if (view.policy().maxConcurrent() > 0 || view.policy().gates().siteLimit().isPresent()) {
+            agents.addAll(
+                    database.list(
+                            ViewSql.HOLDING_SLOTS,
+                            parameters -> parameters.uuid(view.rollout().id().uuid()),
+                            RolloutViewsPg::agent));
+        }
+        return agents;
     }
 
     private static Needed forTick(Rollout rollout) {

@@ -55,6 +55,12 @@ final class ViewSql {
                     + NEEDED
                     + IN_ORDER;
 
+    static final String HOLDING_SLOTS =
+            """
+            SELECT agent_id FROM rollout_targets WHERE rollout_id = ? AND (status IN ('in_progress', 'verifying')
+              OR status IN ('pending', 'waiting_window') AND observations ->> 'asked' IS NOT NULL)
+            """;
+
     /** The running targets that end first and last, and some of each wait. */
     static final String SAMPLE =
             """
