@@ -316,6 +316,8 @@
               <executable>${java.home}/bin/java</executable>
               <longClasspath>false</longClasspath>
               <arguments>
+                <!-- The generator logs nothing, so it needs no warning about a missing logger. -->
+                <argument>-Dslf4j.internal.verbosity=ERROR</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>${project.basedir}/src/build/java/Generate.java</argument>

@@ -157,7 +157,7 @@ ensure_built() {
   (
     ! command -v flock >/dev/null || flock 9
     if outdated; then
-      echo "building myriarch: this takes a minute or two, and is skipped when nothing changed" >&2
+      echo "building myriarch: this takes a few minutes, and is skipped when nothing changed" >&2
       started=$(mktemp)
       maven -q -Pquick package -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}" >&2 || fail "the build failed, see above"
       mv "$started" "$root/target/.built"
