@@ -2,6 +2,7 @@ package dev.myriarch.updater;
 
 import dev.myriarch.base.Ending;
 import dev.myriarch.config.ConfigException;
+import dev.myriarch.updater.install.Reasons;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -76,9 +77,16 @@ public final class MyriarchUpdater {
             RunCommand.run(settings, onStop);
             return 0;
         } catch (ConfigException | IOException problem) {
-            System.err.println("myriarch-updater: " + problem.getMessage());
+            System.err.println(errorLine(problem));
             return 1;
         }
+    }
+
+    private static String errorLine(Exception problem) {
+        return "myriarch-updater: "
+                + (problem instanceof IOException failure
+                        ? Reasons.of(failure)
+                        : problem.getMessage());
     }
 
     static CommandLine commandLine(Ending ending) {
@@ -95,7 +103,7 @@ public final class MyriarchUpdater {
                 .setUsageHelpWidth(WIDTH)
                 .setExecutionExceptionHandler((problem, command, _) -> {
                     if (problem instanceof ConfigException || problem instanceof IOException) {
-                        command.getErr().println("myriarch-updater: " + problem.getMessage());
+                        command.getErr().println(errorLine(problem));
                         return 1;
                     }
                     throw problem;

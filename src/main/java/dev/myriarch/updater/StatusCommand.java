@@ -2,6 +2,8 @@ package dev.myriarch.updater;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
+import dev.myriarch.outbound.Outbound;
+import dev.myriarch.updater.host.ServiceHealth;
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.Progress;
 import dev.myriarch.updater.install.StoredState;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Spec;
 final class StatusCommand implements Callable<Integer> {
     @Mixin private final SettingsOption settings = new SettingsOption();
 
-    @Option(names = "--json", description = "For programs.")
+    @Option(names = "--json", description = "Prints JSON.")
     private boolean json;
 
     @Spec private @Nullable CommandSpec spec;
@@ -43,18 +45,30 @@ final class StatusCommand implements Callable<Integer> {
                 StoredState.read(
                         HostInstallation.versions(loaded.update().place()), loaded.stateDir());
         StateFolder.Connection connection = new StateFolder(loaded.stateDir()).connection();
+        Optional<String> unhealthy = healthProblem(loaded);
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         if (json) {
             Map<String, Value> all = new LinkedHashMap<>();
             all.put("installed", StoredState.toValue(installed));
             all.put("connection", connection.toValue());
+            unhealthy.ifPresent(problem -> all.put("healthProblem", Value.of(problem)));
             out.println(Json.write(new Value.Mapping(all)));
         } else {
             print(installed, connection, out);
+            unhealthy.ifPresent(problem -> out.println("unhealthy:  " + problem));
         }
         out.flush();
         boolean works = installed.attempt().map(Progress::isHealthy).orElse(true);
-        return works && connection.isOpen() ? 0 : 1;
+        return works && unhealthy.isEmpty() && connection.isOpen() ? 0 : 1;
+    }
+
+    /** Asks only the health URLs: in a container there is no service manager to ask. */
+    private static Optional<String> healthProblem(UpdaterSettings settings) {
+        return new ServiceHealth(
+                        Optional::empty,
+                        settings.update().health(),
+                        Outbound.ofHost(Optional.empty(), Optional.empty()).http())
+                .problem();
     }
 
     private static void print(
@@ -69,7 +83,7 @@ final class StatusCommand implements Callable<Integer> {
         }
         Progress latest = attempt.get();
         out.println(
-                "update:     %s → %s, %s, begun %s"
+                "update:     %s → %s, %s, started %s"
                         .formatted(
                                 latest.from().isEmpty() ? "none" : latest.from(),
                                 latest.version(),

@@ -80,6 +80,14 @@ class MyriarchUpdaterTest {
         assertThat(verify(file, bundle, "0.162.0", "--identity-regexp", "github")).isEqualTo(2);
     }
 
+    @Test
+    void saysWhyAFileCannotBeRead() {
+        Path missing = folder.resolve("nowhere");
+
+        assertThat(verify(missing, missing, "0.162.0")).isEqualTo(1);
+        assertThat(err.toString()).contains(missing + " is missing");
+    }
+
     private int verify(Path file, Path bundle, String version, String... more) {
         List<String> arguments = new ArrayList<>();
         arguments.addAll(
@@ -104,6 +112,23 @@ class MyriarchUpdaterTest {
         }
         // Ends at once, because it is told to.
         RunCommand.run(settings, Runnable::run);
+    }
+
+    @Test
+    void statusFailsWhileTheCollectorIsDown() throws IOException {
+        Path settings = Path.of(settings(""));
+        Files.writeString(
+                settings,
+                Files.readString(settings)
+                        .replace(
+                                "update: {",
+                                "update: {collectorHealthUrl: 'http://127.0.0.1:1/', "));
+        new StateFolder(folder.resolve("state"))
+                .tellConnection("ws://10.0.0.1:80", "", Instant.EPOCH);
+
+        assertThat(run("status", "-c", settings.toString())).isEqualTo(1);
+        assertThat(out.toString())
+                .contains("unhealthy:  the collector is not responding at http://127.0.0.1:1/");
     }
 
     @Test
