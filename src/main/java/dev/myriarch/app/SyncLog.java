@@ -24,9 +24,10 @@ final class SyncLog {
                             List<Issue> warnings) -> {
                 LOG.log(
                         Level.INFO,
-                        "applied revision {0}: {1} objects changed",
+                        "applied revision {0}: {1} {2} changed",
                         shorten(revision),
-                        changed.size());
+                        changed.size(),
+                        changed.size() == 1 ? "object" : "objects");
                 issues(warnings);
             }
             case SyncOutcome.Invalid(String revision, List<Issue> issues) -> {

@@ -113,10 +113,10 @@ final class GitopsPrLauncher implements Launcher {
                         : "Update the collectors of fleet %s to %s"
                                 .formatted(order.fleet(), version),
                 """
-                Rollout %s, wave %d. Merge this to let the collectors change; the rollout goes on by itself \
-                when they report the version. Close it if they must not.\
+                Rollout %s, wave %d. Merge this to update the collectors; the rollout continues automatically \
+                once they report the version. Close it to reject the update.\
                 """
-                        .formatted(order.rollout(), order.wave()));
+                        .formatted(order.rollout(), order.wave() + 1));
     }
 
     private static String plain(String version) {

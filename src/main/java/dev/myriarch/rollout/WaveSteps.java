@@ -70,8 +70,12 @@ final class WaveSteps {
             draft.set(draft.currentWave(), WaveStatus.WAITING_APPROVAL);
             draft.notify(
                     "rollout.waiting_approval",
-                    "wave %s with %d agents needs approval%s"
-                            .formatted(wave.name(), wave.open(), because(draft)));
+                    "wave %s with %d %s needs approval%s"
+                            .formatted(
+                                    wave.name(),
+                                    wave.open(),
+                                    wave.open() == 1 ? "agent" : "agents",
+                                    because(draft)));
             return true;
         }
         draft.set(draft.currentWave(), WaveStatus.RUNNING);
