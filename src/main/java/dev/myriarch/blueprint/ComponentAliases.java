@@ -2,7 +2,10 @@ package dev.myriarch.blueprint;
 
 import dev.myriarch.base.SemanticVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +76,9 @@ public final class ComponentAliases {
     private static final SemanticVersion ALL_KNOWN =
             SemanticVersion.parseStrict("0.162.0").orElseThrow();
 
+    private static final Map<ComponentKind, Map<String, Alias>> BY_OLD_NAME = by(Alias::oldName);
+    private static final Map<ComponentKind, Map<String, Alias>> BY_NEW_NAME = by(Alias::newName);
+
     private ComponentAliases() {}
 
     /** Whether a collector may know the old names only. */
@@ -92,16 +98,20 @@ public final class ComponentAliases {
 
     /** The alias of which {@code type} is the old name. */
     static Optional<Alias> byOldName(ComponentKind kind, String type) {
-        return ALL.stream()
-                .filter(alias -> alias.kind() == kind && alias.oldName().equals(type))
-                .findFirst();
+        return Optional.ofNullable(BY_OLD_NAME.getOrDefault(kind, Map.of()).get(type));
     }
 
     /** The alias of which {@code type} is the new name. */
     static Optional<Alias> byNewName(ComponentKind kind, String type) {
+        return Optional.ofNullable(BY_NEW_NAME.getOrDefault(kind, Map.of()).get(type));
+    }
+
+    private static Map<ComponentKind, Map<String, Alias>> by(Function<Alias, String> name) {
         return ALL.stream()
-                .filter(alias -> alias.kind() == kind && alias.newName().equals(type))
-                .findFirst();
+                .collect(
+                        Collectors.groupingBy(
+                                Alias::kind,
+                                Collectors.toMap(name, alias -> alias, (first, _) -> first)));
     }
 
     private static List<Alias> renamed(ComponentKind kind, String pairs) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -93,7 +95,8 @@ final class ComponentFields {
             return find(ReleaseFields::telemetry);
         }
 
-        private Optional<Described> find(Function<ReleaseFields, Optional<Component>> part) {
+        private Optional<Described> find(
+                Function<ReleaseFields, Optional<Supplier<Component>>> part) {
             if (version.isEmpty()) {
                 return Optional.empty();
             }
@@ -103,7 +106,7 @@ final class ComponentFields {
             // Patch releases change no settings.
             if (below.filter(each -> each.version().minor() == version.get().minor()).isPresent()) {
                 return Optional.of(
-                        described(Precision.EXACT, below.stream().toList(), above, part));
+                        described(Precision.EXACT, List.of(below.orElseThrow()), above, part));
             }
             List<ReleaseFields> found = Stream.concat(below.stream(), above.stream()).toList();
             return found.isEmpty()
@@ -118,24 +121,25 @@ final class ComponentFields {
 
         private static Optional<ReleaseFields> first(
                 Map<SemanticVersion, ReleaseFields> releases,
-                Function<ReleaseFields, Optional<Component>> part) {
-            return releases.values().stream()
-                    .filter(each -> part.apply(each).isPresent())
-                    .findFirst();
+                Function<ReleaseFields, Optional<Supplier<Component>>> part) {
+            for (ReleaseFields release : releases.values()) {
+                if (part.apply(release).isPresent()) {
+                    return Optional.of(release);
+                }
+            }
+            return Optional.empty();
         }
 
         private static Described described(
                 Precision precision,
                 List<ReleaseFields> releases,
                 Optional<ReleaseFields> later,
-                Function<ReleaseFields, Optional<Component>> part) {
-            return new Described(
-                    precision,
-                    releases.stream().flatMap(each -> part.apply(each).stream()).toList(),
-                    later.flatMap(part),
-                    releases.stream()
-                            .map(release -> release.version().toString())
-                            .collect(Collectors.joining(" and ")));
+                Function<ReleaseFields, Optional<Supplier<Component>>> part) {
+            List<Component> components = new ArrayList<>();
+            for (ReleaseFields release : releases) {
+                components.add(part.apply(release).orElseThrow().get());
+            }
+            return new Described(precision, components, later.flatMap(part), releases);
         }
     }
 
@@ -148,16 +152,19 @@ final class ComponentFields {
     record Described(
             Precision precision,
             List<Component> components,
-            Optional<Component> later,
-            String versions) {
+            Optional<Supplier<Component>> later,
+            List<ReleaseFields> releases) {
         Described {
             components = List.copyOf(components);
+            releases = List.copyOf(releases);
         }
 
         /** For messages: {@code collector 0.149.0}. */
         String text() {
             return "collector "
-                    + versions
+                    + releases.stream()
+                            .map(release -> release.version().toString())
+                            .collect(Collectors.joining(" and "))
                     + (precision == Precision.NEAR
                             ? ", the nearest release that is described"
                             : "");

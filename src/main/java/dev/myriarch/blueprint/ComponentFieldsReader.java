@@ -3,8 +3,10 @@ package dev.myriarch.blueprint;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.base.Value;
 import dev.myriarch.blueprint.FieldShape.Form;
+import dev.myriarch.blueprint.ReleaseFields.Component;
 import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -15,6 +17,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,43 +28,97 @@ import org.jspecify.annotations.Nullable;
  * Reads descriptions in the form that src/build/java/ComponentFiles.java writes. A setting is a
  * text, {@code TYPE} with {@code custom}, {@code secret} and {@code only} behind it, or an object
  * with {@code fields} (an object), {@code items} (a list) or {@code values} (a map). {@code only}
- * and {@code refuses} tell which other forms code of the component's own refuses. Confined to one
- * thread.
+ * and {@code refuses} tell which other forms code of the component's own refuses.
+ *
+ * <p>A file has a line for its release and one for each component. Configurations use few of these,
+ * so a line is parsed when its component is first asked for, by any thread.
  */
 final class ComponentFieldsReader {
-    /** Hundreds of components have the same part, such as that for TLS; each is kept once. */
-    private final Map<FieldShape, FieldShape> shared = new HashMap<>();
+    private static final Pattern RELEASE = Pattern.compile("\\{\"version\": \"([^\"]+)\"");
+    private static final Pattern NAMES =
+            Pattern.compile(
+                    "\\{\"kind\":\"(\\w+)\",\"type\":\"(\\w+)\"(?:,\"oldType\":\"(\\w+)\")?,\"signals\"");
+
+    /**
+     * Descriptions know what validation asks for; these are asked for when a component is built.
+     */
+    private static final Map<String, List<ReleaseFields.Need>> NEEDS_AT_START =
+            Map.of(
+                    "file_log",
+                    List.of(
+                            new ReleaseFields.Need(
+                                    List.of(List.of("include")), "'include' must be specified")));
+
+    /** Most settings are a plain text or number; each such shape is kept once. */
+    private final Map<String, FieldShape> leaves = new ConcurrentHashMap<>();
 
     /**
      * @param operators the description of the operators of log receivers in the same release
      * @throws RuntimeException when it is no such description; these files are ours
      */
     ReleaseFields read(byte[] content, Optional<byte[]> operators) {
-        Optional<Value> operator = operators.map(ComponentFieldsReader::operator);
-        JsonObject file = JsonObject.ofStored(Json.read(content), "component description");
-        String version = file.text("version");
-        Map<ComponentKind, Map<String, ReleaseFields.Component>> components =
+        List<String> lines =
+                List.of(new String(content, StandardCharsets.UTF_8).strip().split("\n", -1));
+        String version = start(RELEASE, lines.getFirst()).group(1);
+        Map<ComponentKind, Map<String, Supplier<Component>>> components =
                 new EnumMap<>(ComponentKind.class);
-        Optional<ReleaseFields.Component> telemetry = Optional.empty();
-        for (JsonObject each : file.objects("components")) {
-            if (each.text("kind").equals("service")) {
-                telemetry = Optional.of(component(each, operator));
+        Optional<Supplier<Component>> telemetry = Optional.empty();
+        for (String line : lines.subList(1, lines.size() - 1)) {
+            Matcher names = start(NAMES, line);
+            Supplier<Component> component = new Line(line, operators);
+            if (names.group(1).equals("service")) {
+                telemetry = Optional.of(component);
                 continue;
             }
             ComponentKind kind =
-                    ComponentKind.of(each.text("kind"))
-                            .orElseThrow(() -> invalid("kind " + each.text("kind")));
-            ReleaseFields.Component component = component(each, operator);
-            Map<String, ReleaseFields.Component> types =
+                    ComponentKind.of(names.group(1))
+                            .orElseThrow(() -> invalid("kind " + names.group(1)));
+            Map<String, Supplier<Component>> types =
                     components.computeIfAbsent(kind, _ -> new HashMap<>());
-            types.put(each.text("type"), component);
-            each.optionalText("oldType").ifPresent(old -> types.put(old, component));
+            types.put(names.group(2), component);
+            Optional.ofNullable(names.group(3)).ifPresent(old -> types.put(old, component));
         }
         return new ReleaseFields(
                 SemanticVersion.parseStrict(version)
                         .orElseThrow(() -> invalid("version " + version)),
                 components,
                 telemetry);
+    }
+
+    private static Matcher start(Pattern pattern, String line) {
+        Matcher matcher = pattern.matcher(line);
+        if (!matcher.lookingAt()) {
+            throw invalid("line");
+        }
+        return matcher;
+    }
+
+    /** Two threads may both parse it, and get equal results. */
+    private final class Line implements Supplier<Component> {
+        private final String text;
+        private final Optional<byte[]> operators;
+        private volatile @Nullable Component parsed;
+
+        Line(String text, Optional<byte[]> operators) {
+            this.text = text;
+            this.operators = operators;
+        }
+
+        @Override
+        public Component get() {
+            Component known = parsed;
+            if (known == null) {
+                byte[] json =
+                        text.substring(0, text.lastIndexOf('}') + 1)
+                                .getBytes(StandardCharsets.UTF_8);
+                known =
+                        component(
+                                JsonObject.ofStored(Json.read(json), "component description"),
+                                operators);
+                parsed = known;
+            }
+            return known;
+        }
     }
 
     private static Value operator(byte[] content) {
@@ -69,10 +129,11 @@ final class ComponentFieldsReader {
                 .orElseThrow();
     }
 
-    private static Value withOperators(Value settings, Value operator) {
+    private static Value withOperators(Value settings, byte[] operators) {
         if (settings instanceof Value.Mapping(var whole)
                 && whole.get("fields") instanceof Value.Mapping(var fields)
                 && fields.get("operators") instanceof Value.Mapping(var list)) {
+            Value operator = operator(operators);
             return with(whole, "fields", with(fields, "operators", with(list, "items", operator)));
         }
         return settings;
@@ -84,12 +145,14 @@ final class ComponentFieldsReader {
         return new Value.Mapping(changed);
     }
 
-    private ReleaseFields.Component component(JsonObject each, Optional<Value> operator) {
+    private Component component(JsonObject each, Optional<byte[]> operators) {
         Value settings = each.value("settings").orElseThrow();
-        return new ReleaseFields.Component(
+        List<ReleaseFields.Need> needs =
+                each.objects("needs").stream().map(ComponentFieldsReader::need).toList();
+        return new Component(
                 Set.copyOf(each.texts("signals")),
-                shape(operator.map(one -> withOperators(settings, one)).orElse(settings)),
-                each.objects("needs").stream().map(ComponentFieldsReader::need).toList());
+                shape(operators.map(one -> withOperators(settings, one)).orElse(settings)),
+                needs.isEmpty() ? NEEDS_AT_START.getOrDefault(each.text("type"), needs) : needs);
     }
 
     private static ReleaseFields.Need need(JsonObject need) {
@@ -99,13 +162,12 @@ final class ComponentFieldsReader {
     }
 
     private FieldShape shape(Value value) {
-        FieldShape shape =
-                switch (value) {
-                    case Value.Text(String text) -> leaf(text);
-                    case Value.Mapping(var entries) -> composite(entries);
-                    default -> throw invalid(value.typeName());
-                };
-        return shared.computeIfAbsent(shape, same -> same);
+        return switch (value) {
+            case Value.Text(String text) ->
+                    leaves.computeIfAbsent(text, ComponentFieldsReader::leaf);
+            case Value.Mapping(var entries) -> composite(entries);
+            default -> throw invalid(value.typeName());
+        };
     }
 
     private static FieldShape leaf(String text) {

@@ -104,7 +104,7 @@ final class FieldCheck {
             return List.of();
         }
         List<Located> later =
-                described.later().map(each -> check.apply(each, true)).orElse(List.of());
+                described.later().map(each -> check.apply(each.get(), true)).orElse(List.of());
         return perRelease.getFirst().stream()
                 .filter(each ->
                         perRelease.stream()

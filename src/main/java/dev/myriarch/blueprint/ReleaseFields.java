@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The components of one collector release as far as they are described. Immutable.
@@ -14,8 +15,8 @@ import java.util.Set;
  */
 record ReleaseFields(
         SemanticVersion version,
-        Map<ComponentKind, Map<String, Component>> components,
-        Optional<Component> telemetry) {
+        Map<ComponentKind, Map<String, Supplier<Component>>> components,
+        Optional<Supplier<Component>> telemetry) {
     ReleaseFields {
         components = Map.copyOf(components);
     }
@@ -45,9 +46,9 @@ record ReleaseFields(
     }
 
     /** A component under its name or the one it has in other releases. */
-    Optional<Component> find(ComponentKind kind, String type) {
-        Map<String, Component> known = components.getOrDefault(kind, Map.of());
-        Optional<Component> exact = Optional.ofNullable(known.get(type));
+    Optional<Supplier<Component>> find(ComponentKind kind, String type) {
+        Map<String, Supplier<Component>> known = components.getOrDefault(kind, Map.of());
+        Optional<Supplier<Component>> exact = Optional.ofNullable(known.get(type));
         if (exact.isPresent()) {
             return exact;
         }

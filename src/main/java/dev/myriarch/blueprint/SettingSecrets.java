@@ -50,7 +50,7 @@ public final class SettingSecrets {
             return Setting.of(
                     releases.stream()
                             .flatMap(each -> each.find(kind, FieldCheck.type(key)).stream())
-                            .map(ReleaseFields.Component::settings)
+                            .map(component -> component.get().settings())
                             .toList());
         }
 

@@ -352,12 +352,33 @@ final class FieldCheckTest {
                         "unknown_component_field 3 c.processors.memory_limiter.limit_gib");
     }
 
+    @Test
+    void everyLineOfTheDescriptionsCanBeRead() {
+        for (ReleaseFields release : ComponentFields.bundled().releases()) {
+            assertThat(release.telemetry().orElseThrow().get().settings().fields())
+                    .containsKey("logs");
+            assertThat(
+                            release.components().values().stream()
+                                    .flatMap(types -> types.values().stream())
+                                    .map(line -> line.get().settings()))
+                    .hasSizeGreaterThan(40);
+        }
+    }
+
+    @Test
+    void aReceiverOfFilesHasToNameThem() {
+        assertThat(only("receivers: {filelog: {start_at: end}}").message())
+                .contains("does not start without include");
+        assertThat(codes("receivers: {filelog: {include: [a.log]}}")).isEmpty();
+    }
+
     private static ReleaseFields release(String version, String key) {
         return new ComponentFieldsReader()
                 .read(
                         """
-                        {"version": "%s", "components": [{"kind": "receiver", "type": "nop",
-                         "signals": ["logs"], "settings": {"fields": {"common": "int", "%s": "int"}}}]}
+                        {"version": "%s", "components": [
+                        {"kind":"receiver","type":"nop","signals":["logs"],"settings":{"fields":{"common":"int","%s":"int"}}}
+                        ]}
                         """
                                 .formatted(version, key)
                                 .getBytes(StandardCharsets.UTF_8),
