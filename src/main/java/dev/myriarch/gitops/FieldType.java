@@ -66,7 +66,12 @@ sealed interface FieldType {
         }
 
         Optional<Field> field(String name) {
-            return fields.stream().filter(each -> each.name().equals(name)).findFirst();
+            for (Field field : fields) {
+                if (field.name().equals(name)) {
+                    return Optional.of(field);
+                }
+            }
+            return Optional.empty();
         }
 
         /** This type, of whose fields {@code names} exactly one must be there. */

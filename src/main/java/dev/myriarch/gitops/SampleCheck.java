@@ -61,6 +61,7 @@ final class SampleCheck {
                             "standalone"));
 
     private final Snapshot snapshot;
+    private final FleetIndex fleets;
     private final Optional<ComponentSet> components;
     private final TimeBudget budget;
     private final Issues issues;
@@ -74,6 +75,7 @@ final class SampleCheck {
             TimeBudget budget,
             Issues issues) {
         this.snapshot = snapshot;
+        fleets = new FleetIndex(snapshot.fleets());
         this.components = components;
         this.budget = budget;
         this.issues = issues;
@@ -144,7 +146,7 @@ final class SampleCheck {
                                 sample.components().or(() -> components))
                         .withCollectorVersion(sample.collectorVersion());
         Map<String, String> view = agent.attributes();
-        List<Fleet> candidates = FleetMatcher.candidates(snapshot.fleets(), view);
+        List<Fleet> candidates = fleets.candidates(view);
         switch (FleetMatcher.match(candidates, view)) {
             case FleetMatcher.Match.Member _ -> {}
             case FleetMatcher.Match.Ambiguous ambiguous ->

@@ -252,8 +252,11 @@ final class SchemaCheck {
                     wrong,
                     node,
                     path,
-                    "must be one of %s, not %s"
-                            .formatted(String.join(", ", values), shown(text.get())));
+                    "must be one of %s, not %s%s"
+                            .formatted(
+                                    String.join(", ", values),
+                                    shown(text.get()),
+                                    Nearest.hint(text.get(), values)));
         }
     }
 

@@ -21,10 +21,20 @@ final class KeyOrder {
         }
         Arrays.sort(texts);
         Key[] list = new Key[texts.length];
-        Arrays.setAll(list, i -> new Key(texts[i], texts[i].codePoints().toArray()));
+        Arrays.setAll(list, i -> new Key(texts[i], codePoints(texts[i])));
         mergeSort(list.clone(), list, 0, list.length);
         Arrays.setAll(texts, i -> list[i].text);
         return texts;
+    }
+
+    /** A stream for each key would cost more than the sorting. */
+    private static int[] codePoints(String text) {
+        int[] points = new int[text.codePointCount(0, text.length())];
+        for (int i = 0, at = 0; i < points.length; i++) {
+            points[i] = text.codePointAt(at);
+            at += Character.charCount(points[i]);
+        }
+        return points;
     }
 
     private record Key(String text, int[] codePoints) {}

@@ -52,7 +52,7 @@ record PlainScalar(Tag tag, Value value) {
         } else if ("yYnNtTfFoO~".indexOf(first) >= 0) {
             special = word(text);
         }
-        return special.orElseGet(() -> new PlainScalar(Tag.TEXT, Value.of(text)));
+        return special.isPresent() ? special.get() : new PlainScalar(Tag.TEXT, Value.of(text));
     }
 
     private static Optional<PlainScalar> word(String text) {

@@ -38,7 +38,12 @@ public sealed interface YamlNode {
         }
 
         public Optional<Entry> entry(String key) {
-            return entries.stream().filter(entry -> entry.name().equals(key)).findFirst();
+            for (Entry entry : entries) {
+                if (entry.name().equals(key)) {
+                    return Optional.of(entry);
+                }
+            }
+            return Optional.empty();
         }
 
         public Optional<YamlNode> get(String key) {
