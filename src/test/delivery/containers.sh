@@ -59,6 +59,7 @@ serve_and_stop() {
   follow containers.md 4
   await_ready
   docker exec myriarch /usr/local/bin/myriarchd healthcheck
+  [[ $(docker logs myriarch 2>&1) != *"an agent at"* ]] || fail "the health check is logged as an agent"
   sign_in http://127.0.0.1:8080 '{"username": "admin", "password": "password-of-the-check"}'
   token=$(myriarchd auth create-enrollment-token --name fleet)
   run -d --name fleet --no-healthcheck --network host -e "MYRIARCH_ENROLLMENT_TOKEN=$token" --entrypoint myriarch-sim "$image" \

@@ -1,5 +1,6 @@
 package dev.myriarch.app;
 
+import dev.myriarch.base.Brand;
 import dev.myriarch.base.Secret;
 import java.io.IOException;
 import java.io.InputStream;
@@ -170,7 +171,8 @@ final class HealthCheck {
 
     private String opamp(HttpClient http, long deadline) throws FailedException {
         CompletableFuture<Boolean> closed = new CompletableFuture<>();
-        WebSocket.Builder builder = http.newWebSocketBuilder();
+        WebSocket.Builder builder =
+                http.newWebSocketBuilder().header("User-Agent", Brand.HEALTH_CHECK_USER_AGENT);
         token.ifPresent(text -> builder.header("Authorization", "Bearer " + text.reveal()));
         URI uri = URI.create(base.toString().replaceFirst("^http", "ws") + opampPath);
         String what = "the upgrade at " + opampPath;

@@ -64,5 +64,8 @@ public final class Brand {
     /** Prefix of download tokens. */
     public static final String DOWNLOAD_TOKEN_PREFIX = "myrd_";
 
+    /** How {@code myriarchd healthcheck} says that it is no agent. */
+    public static final String HEALTH_CHECK_USER_AGENT = "myriarchd-healthcheck";
+
     private Brand() {}
 }

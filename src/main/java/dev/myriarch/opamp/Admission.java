@@ -163,19 +163,27 @@ final class Admission {
      * may share its address; and having none at all is no guess.
      */
     private Verdict unauthorized(String client, Optional<String> authorization) {
-        if (told.tryAcquire(client)) {
-            LOG.log(
-                    authorization.isEmpty() ? Level.INFO : Level.WARNING,
-                    "an agent at {0} is refused: {1}",
+        if (authorization.isPresent()) {
+            log(
+                    Level.WARNING,
                     client,
-                    authorization.isEmpty()
-                            ? "it sent no enrollment token"
-                            : "its enrollment token is revoked, expired, or unknown to this server");
+                    "its enrollment token is revoked, expired, or unknown to this server");
         }
         Duration delay = authorization.isEmpty() ? Duration.ZERO : failures.count(client);
         return delay.isPositive()
                 ? refused(429, wholeSeconds(delay), "too_many_failures")
                 : new Verdict.Refused(401, Optional.empty(), "unauthorized");
+    }
+
+    /** Not part of {@link #admit}, because health checks come without a token on purpose. */
+    void logMissingToken(InetAddress client) {
+        log(Level.INFO, ClientAddress.limiterKey(client), "it sent no enrollment token");
+    }
+
+    private void log(Level level, String client, String reason) {
+        if (told.tryAcquire(client)) {
+            LOG.log(level, "an agent at {0} is refused: {1}", client, reason);
+        }
     }
 
     /** Rounded up, because a client that comes too early is refused again. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
+import dev.myriarch.base.Brand;
 import dev.myriarch.http.ExchangeMemory;
 import dev.myriarch.http.PeerMemory;
 import dev.myriarch.opamp.proto.ServerToAgent;
@@ -78,7 +79,15 @@ final class OpampEndpoint implements HttpHandler {
                 Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"));
         switch (admission.admit(
                 client, authorization, () -> web.certificates().of(exchange), transport)) {
-            case Admission.Verdict.Refused refused -> refuse(exchange, refused);
+            case Admission.Verdict.Refused refused -> {
+                String program = exchange.getRequestHeaders().getFirst("User-Agent");
+                if (refused.status() == 401
+                        && authorization.isEmpty()
+                        && !Brand.HEALTH_CHECK_USER_AGENT.equals(program)) {
+                    admission.logMissingToken(client);
+                }
+                refuse(exchange, refused);
+            }
             case Admission.Verdict.Admitted(
                             AgentAuthentication.Accepted credential,
                             Admission.Ticket ticket,

@@ -7,6 +7,7 @@ import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
+import dev.myriarch.base.Brand;
 import dev.myriarch.base.UuidV7;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.cluster.LocalEventBus;
@@ -25,6 +26,7 @@ import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.LogCapture;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import java.io.ByteArrayInputStream;
@@ -365,6 +367,25 @@ class OpampServerServerTest {
                     .isEqualTo(404);
         }
         assertThat(store.find(id)).isEmpty();
+    }
+
+    @Test
+    void aHealthCheckIsRefusedWithoutALineInTheLog() {
+        try (LogCapture log = LogCapture.of("dev.myriarch.opamp")) {
+            upgradeWithoutToken(Brand.HEALTH_CHECK_USER_AGENT);
+            assertThat(log.lines()).noneMatch(line -> line.contains("is refused"));
+            upgradeWithoutToken("supervisor");
+            assertThat(log.lines()).anyMatch(line -> line.contains("it sent no enrollment token"));
+        }
+    }
+
+    private void upgradeWithoutToken(String program) {
+        assertThat(
+                        replica.client
+                                .newWebSocketBuilder()
+                                .header("User-Agent", program)
+                                .buildAsync(replica.uri("ws"), new WebSocket.Listener() {}))
+                .failsWithin(TestReplica.LIMIT);
     }
 
     @Test
