@@ -141,6 +141,34 @@ jvm_flags() {
   echo "-XX:+UseSerialGC -Xmx256m -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED"
 }
 
+# Flags of myrctl's JVM, for a run that is over before most compiling has paid off.
+myrctl_flags() {
+  echo "$(jvm_flags) -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=1200" \
+    -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining \
+    -XX:-AOTCacheParallelRelocation -XX:C1MaxInlineSize=15 -Dpicocli.disable.closures=true
+}
+
+# Prints where a copy of picocli is that an ahead-of-time cache can hold; src/build/java/StackMaps.java says why.
+cacheable_picocli() {
+  local all=("$root"/target/lib/picocli-*.jar) tool=$root/src/build/java/StackMaps.java
+  local copy=$root/target/cacheable/${all[0]##*/}
+  if ! [ "$copy" -nt "$tool" ]; then
+    mkdir -p "${copy%/*}"
+    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "${all[0]}" "$tool" "${all[0]}" "$copy.$$" >&2 || return
+    mv "$copy.$$" "$copy"
+  fi
+  echo "$copy"
+}
+
+# Leaves the security providers $2... to the Java below folder $1. For one that it lists but lacks, it would search
+# the jars at the first TLS connection, and load 600 classes of Bouncy Castle on the way.
+keep_providers() {
+  local file name number=0
+  file=$(find "$1" -name java.security)
+  sed -i '/^security\.provider\./d' "$file"
+  for name in "${@:2}"; do echo "security.provider.$((number += 1))=$name"; done >>"$file"
+}
+
 # True when a source is newer than the last build, so that later starts are quick.
 outdated() {
   [ -f "$root/target/.built" ] && [ -f "$root/target/myriarch.jar" ] || return 0

@@ -45,6 +45,25 @@ public final class Myrctl {
 
     /** Runs one command and gives its exit code; never throws. */
     static int run(Surroundings surroundings, String... args) {
+        try {
+            return ValidateCommand.ofUsual(surroundings, args)
+                    .map(command -> validate(surroundings, command))
+                    .orElseGet(() -> parseAndRun(surroundings, args));
+        } catch (VirtualMachineError e) {
+            surroundings.err().println("myrctl: out of memory or stack (%s)".formatted(e));
+            return CommandException.TROUBLE;
+        }
+    }
+
+    private static int validate(Surroundings surroundings, ValidateCommand command) {
+        try {
+            return command.call();
+        } catch (RuntimeException problem) {
+            return failed(surroundings, problem);
+        }
+    }
+
+    static int parseAndRun(Surroundings surroundings, String... args) {
         CommandLine commandLine = with(wanted(List.of(args)), surroundings);
         // Settings reach only those subcommands that are there already.
         commandLine
@@ -55,12 +74,7 @@ public final class Myrctl {
                 .setParameterExceptionHandler((problem, _) -> usage(surroundings, problem))
                 .setExecutionExceptionHandler(
                         (problem, command, _) -> failed(surroundings, command, problem));
-        try {
-            return commandLine.execute(args);
-        } catch (VirtualMachineError e) {
-            surroundings.err().println("myrctl: out of memory or stack (%s)".formatted(e));
-            return CommandException.TROUBLE;
-        }
+        return commandLine.execute(args);
     }
 
     /** The command line with all commands. */
@@ -95,6 +109,14 @@ public final class Myrctl {
     }
 
     private static int failed(Surroundings surroundings, CommandLine command, Exception problem) {
+        int exitCode = failed(surroundings, problem);
+        if (problem instanceof CommandException expected) {
+            expected.report().ifPresent(report -> answer(surroundings, command, report));
+        }
+        return exitCode;
+    }
+
+    private static int failed(Surroundings surroundings, Exception problem) {
         if (problem instanceof RemoteException remote) {
             surroundings
                     .err()
@@ -107,7 +129,6 @@ public final class Myrctl {
                     .println(
                             "myrctl: "
                                     + surroundings.readable(String.valueOf(expected.getMessage())));
-            expected.report().ifPresent(report -> answer(surroundings, command, report));
             return expected.exitCode();
         }
         StackTraceElement[] trace = problem.getStackTrace();
