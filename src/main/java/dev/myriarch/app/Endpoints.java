@@ -73,8 +73,8 @@ final class Endpoints {
                 listener,
                 "/readyz",
                 PlainHandlers.readiness(
-                        new Readiness(
-                                core.database(), core.cluster().connected(), System::nanoTime)),
+                        new Readiness(core.database(), core.cluster().connected(), System::nanoTime)
+                                .askedAhead()),
                 ui);
         if (settings.web().metrics()) {
             mountExactly(listener, "/metrics", PlainHandlers.metrics(core.metrics()), ui);

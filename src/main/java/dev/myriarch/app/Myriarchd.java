@@ -1,6 +1,7 @@
 package dev.myriarch.app;
 
 import dev.myriarch.config.ConfigException;
+import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
 import picocli.CommandLine;
@@ -11,31 +12,34 @@ import picocli.CommandLine.Command;
         name = "myriarchd",
         description = "Manages fleets of OpenTelemetry Collectors over OpAMP.",
         mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
-        subcommands = {
-            ServeCommand.class,
-            DevCommand.class,
-            MigrateCommand.class,
-            HealthcheckCommand.class,
-            ConfigCommand.class,
-            AuthCommand.class,
-            AuditCommand.class,
-            SigningKeyCommand.class
-        })
+        versionProvider = Version.class)
 public final class Myriarchd {
+    private static final List<Class<?>> SUBCOMMANDS =
+            List.of(
+                    ServeCommand.class,
+                    DevCommand.class,
+                    MigrateCommand.class,
+                    HealthcheckCommand.class,
+                    ConfigCommand.class,
+                    AuthCommand.class,
+                    AuditCommand.class,
+                    SigningKeyCommand.class);
+
     private Myriarchd() {}
 
     /** Exit codes: 0 done, 1 the start failed, 2 wrong usage, 70 the server ended itself. */
     public static void main(String[] args) {
         raiseParallelism();
         installLogManager();
+        TlsWarmUp.startFor(args);
         LogSetup.configure(Level.INFO, new TextLogFormatter());
         FatalErrorHandler.install();
-        System.exit(commandLine().execute(args));
+        System.exit(commandLine(args).execute(args));
     }
 
-    static CommandLine commandLine() {
+    static CommandLine commandLine(String... args) {
         CommandLine commandLine = new CommandLine(new Myriarchd());
+        wanted(args).forEach(commandLine::addSubcommand);
         commandLine.setExecutionExceptionHandler((problem, command, _) -> {
             if (problem instanceof StartupException startup) {
                 command.getErr().println("myriarchd: " + startup.getMessage());
@@ -49,6 +53,16 @@ public final class Myriarchd {
             throw problem;
         });
         return commandLine;
+    }
+
+    /** Reading the options of a command takes time, so only the one that is named is wired. */
+    private static List<Class<?>> wanted(String[] args) {
+        for (Class<?> command : SUBCOMMANDS) {
+            if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])) {
+                return List.of(command);
+            }
+        }
+        return SUBCOMMANDS;
     }
 
     /** Before anything is logged: the JDK looks once, when its own manager is initialized. */

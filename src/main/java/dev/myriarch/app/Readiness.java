@@ -54,6 +54,15 @@ final class Readiness implements BooleanSupplier {
         return yes;
     }
 
+    /**
+     * Asks before the jobs start, so that the first probe need not wait behind them for a
+     * connection.
+     */
+    Readiness askedAhead() {
+        databaseAnswers();
+        return this;
+    }
+
     /** Once for each change, as probes come every few seconds. */
     private void tell(String reason) {
         String before = told.getAndSet(reason);

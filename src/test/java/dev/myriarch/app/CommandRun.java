@@ -10,7 +10,7 @@ record CommandRun(int code, List<String> out, String err) {
     static CommandRun of(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine commandLine = Myriarchd.commandLine();
+        CommandLine commandLine = Myriarchd.commandLine(arguments);
         commandLine.setOut(new PrintWriter(out, true));
         commandLine.setErr(new PrintWriter(err, true));
         int code = commandLine.execute(arguments);
