@@ -55,6 +55,7 @@ final class HostAgent {
     private @Nullable ServerLine line;
     private long dialed;
     private boolean stopping;
+    private boolean hasWorked;
 
     /**
      * @param host looks at it; what it tells is sent when it is another than before
@@ -89,9 +90,17 @@ final class HostAgent {
             } else if (!clock.instant().isBefore(lookAt)) {
                 lookAt = clock.instant().plus(LOOK_INTERVAL);
                 take(new Event.Observed(host.get()));
+                releaseMemory();
             } else {
                 take(new Event.Woken());
             }
+        }
+    }
+
+    private void releaseMemory() {
+        if (hasWorked) {
+            hasWorked = false;
+            SpareMemory.release();
         }
     }
 
@@ -173,6 +182,7 @@ final class HostAgent {
                                 progress -> tasks.add(() -> take(new Event.Progressed(progress))));
                     } finally {
                         tasks.add(() -> {
+                            hasWorked = true;
                             take(new Event.Rested(installer.state()));
                             // The installation may have changed the facts of the host.
                             take(new Event.Observed(host.get()));

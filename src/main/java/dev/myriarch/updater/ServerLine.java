@@ -43,6 +43,9 @@ final class ServerLine implements AutoCloseable {
                             Duration.ofSeconds(10),
                             Duration.ofSeconds(2)));
 
+    /** How late a timeout may be noticed. At rest, waking up is most of what an updater does. */
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(10);
+
     private final WebSocketClient client;
     private final WebSocket socket;
 
@@ -83,7 +86,7 @@ final class ServerLine implements AutoCloseable {
         }
         WebSocketClient client =
                 new WebSocketClient(
-                        new UpgradeClient.Settings(tls, access.proxy(), 1, Duration.ofSeconds(2)),
+                        new UpgradeClient.Settings(tls, access.proxy(), 1, WATCH_INTERVAL),
                         new SecureRandom(),
                         InstantSource.system());
         WebSocketClient.Result result;
