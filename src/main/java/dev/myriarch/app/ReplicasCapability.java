@@ -49,10 +49,16 @@ final class ReplicasCapability implements Capability {
                         core.clock(), System::nanoTime, timings.lastSeenFlush().multipliedBy(3));
     }
 
+    /**
+     * The others must know this replica before it has agents. Called before any job starts, or it
+     * would wait behind them all for a connection.
+     */
+    void register() {
+        heartbeat();
+    }
+
     @Override
     public void start(JobRunner jobs) {
-        // The others must know this replica before it has agents.
-        heartbeat();
         Duration pause = settings.timings().heartbeat();
         JobRunner.Started heartbeat =
                 jobs.start(Job.everywhere("heartbeat", pause, this::heartbeat));

@@ -85,6 +85,8 @@ final class Server {
                         rollouts.fleetsBehind(),
                         notifications::tellOfReleases,
                         components);
+        ReplicasCapability replicas =
+                new ReplicasCapability(settings, core, opamp.server(), components);
         List<Capability> capabilities =
                 List.of(
                         auth,
@@ -104,7 +106,7 @@ final class Server {
                         new EvidenceCapability(core, settings.signingKey()),
                         new RetentionCapability(settings, core),
                         new EnrollmentCapability(core),
-                        new ReplicasCapability(settings, core, opamp.server(), components),
+                        replicas,
                         new SystemCapability(
                                 settings,
                                 core,
@@ -113,6 +115,7 @@ final class Server {
                                         agents, fleets, rollouts, gitops, releases)));
         new Endpoints(settings, core, clients)
                 .mount(listener, auth.filter(), capabilities, opamp.server().handler());
+        replicas.register();
         capabilities.forEach(capability -> capability.start(jobs));
         listener.start();
         LOG.log(
