@@ -162,4 +162,9 @@ public record RolloutView(
         }
         return new Needed(statuses, false);
     }
+
+    /** Whether targets compete for slots, overall or within a site. */
+    public boolean limitsConcurrency() {
+        return policy().maxConcurrent() > 0 || policy().gates().siteLimit().isPresent();
+    }
 }

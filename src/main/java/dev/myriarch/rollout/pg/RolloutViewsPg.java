@@ -94,7 +94,7 @@ public final class RolloutViewsPg implements RolloutViews {
     private List<AgentId> concerned(RolloutView view, EngineEvent.ExecutorNeeded needed) {
         List<AgentId> agents = new ArrayList<>();
         needed.updates().forEach(update -> agents.add(update.agent()));
-        if (view.policy().maxConcurrent() > 0 || view.policy().gates().siteLimit().isPresent()) {
+        if (view.limitsConcurrency()) {
             agents.addAll(
                     database.list(
                             ViewSql.HOLDING_SLOTS,
