@@ -27,6 +27,7 @@ final class Draft {
     private int currentWave;
     private Instant wakeAt = Verdict.NEVER;
     private String reason = "";
+    private boolean isFollowedAtOnce;
 
     Draft(RolloutView view, Instant now) {
         context = new Context(view, now);
@@ -185,6 +186,15 @@ final class Draft {
         wakeAt = at.isBefore(wakeAt) ? at : wakeAt;
     }
 
+    /**
+     * The view is only a part. The last part stores when to wake up: otherwise a look that changes
+     * nothing would write, and two leaders would keep each other awake.
+     */
+    void besides(Unseen unseen) {
+        wake(unseen.due());
+        isFollowedAtOnce = !context.targets().isEmpty() && !unseen.due().isAfter(context.now());
+    }
+
     Decision decision() {
         Optional<Instant> wake =
                 status.isLive() && !wakeAt.equals(Verdict.NEVER)
@@ -193,7 +203,7 @@ final class Draft {
         Rollout.State before = context.rollout().state();
         boolean moved =
                 currentWave != before.currentWave()
-                        || !wake.equals(before.wakeAt())
+                        || (!isFollowedAtOnce && !wake.equals(before.wakeAt()))
                         || !annotations.equals(context.rollout().annotations());
         if (status.isLive() && moved) {
             changes.add(new RolloutChange.SetProgress(status, currentWave, wake, annotations));

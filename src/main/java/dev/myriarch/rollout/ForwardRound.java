@@ -14,7 +14,7 @@ final class ForwardRound {
 
     static Decision decide(RolloutView view, Unseen unseen, Instant now) {
         Draft draft = new Draft(view, now);
-        draft.wake(unseen.due());
+        draft.besides(unseen);
         if (draft.status() == RolloutStatus.PENDING) {
             draft.set(RolloutStatus.RUNNING, "started", "info", "rollout started");
         }

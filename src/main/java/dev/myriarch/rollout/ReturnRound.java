@@ -48,7 +48,7 @@ final class ReturnRound {
 
     static Decision decide(RolloutView view, Unseen unseen, Instant now) {
         Draft draft = new Draft(view, now);
-        draft.wake(unseen.due());
+        draft.besides(unseen);
         List<Update> updates = new ArrayList<>();
         int open = unseen.open();
         int lost = unseen.lost();

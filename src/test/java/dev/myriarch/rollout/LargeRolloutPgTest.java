@@ -84,6 +84,10 @@ final class LargeRolloutPgTest {
                 .as("a batch for an executor, and those that hold a slot")
                 .hasSize(1 + AT_ONCE);
 
+        Rollout before = fleet.rollout();
+        fleet.replica().tick();
+        assertThat(fleet.rollout()).as("a new leader finds nothing to write").isEqualTo(before);
+
         ask(id, OperatorAction.PAUSE);
         ask(id, OperatorAction.ROLLBACK);
         runner.tick();

@@ -28,6 +28,11 @@ class RolloutSimulationTest {
         assertThat(Simulation.run(3198, 26, Mind.REAL, false).broken()).isEmpty();
     }
 
+    @Test
+    void twoLeadersDoNotKeepEachOtherAwake() {
+        assertThat(Simulation.run(7475, 39, Mind.REAL, false).broken()).isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource
     void aMistakeIsFound(PlantedMistake mistake) {
