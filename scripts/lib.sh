@@ -145,7 +145,7 @@ jvm_flags() {
 myrctl_flags() {
   echo "$(jvm_flags) -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=1200" \
     -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining \
-    -XX:-AOTCacheParallelRelocation -XX:C1MaxInlineSize=15 -Dpicocli.disable.closures=true
+    -XX:-AOTCacheParallelRelocation -Dpicocli.disable.closures=true
 }
 
 # Prints where a copy of picocli is that an ahead-of-time cache can hold; src/build/java/StackMaps.java says why.
