@@ -173,7 +173,7 @@ final class DocumentReader {
                         if (node.value instanceof String text) {
                             return text;
                         }
-                        throw new DocumentException(node.where, "must be a text");
+                        throw new DocumentException(node.where, "must be a string");
                     });
         }
 
@@ -202,7 +202,7 @@ final class DocumentReader {
             List<String> texts = new ArrayList<>();
             for (Node element : list(key)) {
                 if (!(element.value instanceof String text)) {
-                    throw new DocumentException(element.where, "must be a text; quote it");
+                    throw new DocumentException(element.where, "must be a string; quote it");
                 }
                 texts.add(text);
             }

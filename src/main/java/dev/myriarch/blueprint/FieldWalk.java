@@ -157,7 +157,7 @@ final class FieldWalk {
     private static Optional<String> notBool(Value value) {
         return Optional.of(
                 value instanceof Value.Text
-                        ? "takes true or false without quotes, not a text"
+                        ? "takes true or false without quotes, not a string"
                         : "takes true or false, not a " + value.typeName());
     }
 
@@ -273,7 +273,7 @@ final class FieldWalk {
             case BOOL -> "true or false";
             case DURATION -> "a duration";
             case INT, UINT, FLOAT -> "a number";
-            case STRING -> "a text";
+            case STRING -> "a string";
             case LIST, MAP, OBJECT, ANY -> "a value";
         };
     }

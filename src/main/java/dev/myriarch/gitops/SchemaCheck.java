@@ -92,7 +92,7 @@ final class SchemaCheck {
             case FieldType.NameType _ -> checkName(node, path);
             case FieldType.WrittenType _ -> {
                 if (!(node instanceof ScalarNode scalar) || scalar.isNull()) {
-                    invalid(node, path, "a text");
+                    invalid(node, path, "a string");
                 }
             }
             case FieldType.IntType(long min, long max) -> checkInt(node, path, min, max);

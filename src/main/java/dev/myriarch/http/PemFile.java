@@ -45,7 +45,7 @@ public final class PemFile {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new TlsFileException(path, "is larger than 1 MiB, so it is no PEM file");
+                throw new TlsFileException(path, "is larger than 1 MiB, so it is not a PEM file");
             }
             return of(path, bytes);
         } catch (NoSuchFileException missing) {

@@ -6,6 +6,7 @@ import dev.myriarch.myrctl.remote.Fields;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.Server;
 import dev.myriarch.myrctl.remote.Server.Parameter;
+import dev.myriarch.myrctl.report.Report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,15 +141,18 @@ final class RolloutWatch {
                         : "";
         String status = Fields.text(rollout, "status");
         String waiting = Fields.text(rollout, "waiting.text");
+        boolean isBack = status.equals("rolling_back") || status.equals("rolled_back");
         long skipped = Fields.number(rollout, "counts.skipped");
         return Answers.plain(
-                "%s: %s, %s, %d of %d agents done, %d failed%s%s"
+                "%s: %s, %s, %d of %s %s, %d failed%s%s"
                         .formatted(
                                 Fields.text(rollout, "fleetName"),
                                 status,
                                 wave,
-                                Fields.number(rollout, "counts.succeeded"),
-                                Fields.number(rollout, "counts.total"),
+                                Fields.number(
+                                        rollout, isBack ? "counts.rolledBack" : "counts.succeeded"),
+                                Report.count(Fields.number(rollout, "counts.total"), "agent"),
+                                isBack ? "rolled back" : "done",
                                 Fields.number(rollout, "counts.failed"),
                                 skipped == 0 ? "" : ", " + skipped + " skipped",
                                 waiting.isEmpty() || waiting.equals(status) ? "" : "; " + waiting));

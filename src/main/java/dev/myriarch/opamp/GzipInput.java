@@ -83,7 +83,7 @@ final class GzipInput extends InputStream {
     private void readHeader() throws IOException {
         checksum.reset();
         if (readShort() != MAGIC || readByte() != DEFLATE) {
-            throw new ZipException("this is no gzip");
+            throw new ZipException("this is not gzip data");
         }
         int flags = readByte();
         if ((flags & RESERVED) != 0) {

@@ -147,8 +147,12 @@ final class PlanDraft {
                 new Effect.Notify(
                         view.nextId(),
                         "rollout.started",
-                        "fleet %s will get %s (agents: %d)"
-                                .formatted(view.fleet(), words(goal.to()), lacking.size())));
+                        "fleet %s will get %s (%d %s)"
+                                .formatted(
+                                        view.fleet(),
+                                        words(goal.to()),
+                                        lacking.size(),
+                                        lacking.size() == 1 ? "agent" : "agents")));
         reason = lacking.size() + " agents lack " + goal.to();
     }
 

@@ -62,11 +62,11 @@ public final class BundleVerifier {
     private static BundleVerifier bundled() {
         try (InputStream root = BundleVerifier.class.getResourceAsStream(PUBLIC_ROOT)) {
             if (root == null) {
-                throw new IllegalStateException("the trusted root is missing in the program");
+                throw new IllegalStateException("the trusted root is missing from the program");
             }
             return trusting(root.readAllBytes());
         } catch (IOException e) {
-            throw new IllegalStateException("the trusted root of the program is not readable", e);
+            throw new IllegalStateException("the built-in trusted root can't be read", e);
         }
     }
 
@@ -77,7 +77,7 @@ public final class BundleVerifier {
      */
     public static BundleVerifier trusting(Path trustedRoot) throws IOException {
         if (Files.size(trustedRoot) > MAXIMUM_ROOT_BYTES) {
-            throw new IOException(trustedRoot + " is too large for a trusted root of Sigstore");
+            throw new IOException(trustedRoot + " is too large for a Sigstore trusted root");
         }
         try {
             return trusting(Files.readAllBytes(trustedRoot));
@@ -98,7 +98,7 @@ public final class BundleVerifier {
         } catch (IOException e) {
             throw e;
         } catch (Exception e) {
-            throw new IOException("it is no trusted root of Sigstore", e);
+            throw new IOException("it is not a Sigstore trusted root", e);
         }
     }
 
@@ -121,7 +121,7 @@ public final class BundleVerifier {
                     Bundle.from(new StringReader(new String(bundle, StandardCharsets.UTF_8))),
                     expected);
         } catch (BundleParseException e) {
-            return new Refused("it is no bundle with a certificate, a log entry and its proof");
+            return new Refused("it is not a bundle with a certificate, a log entry and its proof");
         } catch (KeylessVerificationException e) {
             return new Refused(reason(String.valueOf(e.getMessage())));
         } catch (CertificateExpiredException | CertificateNotYetValidException e) {
@@ -142,7 +142,7 @@ public final class BundleVerifier {
                     "it has %d log entries, not one".formatted(bundle.getEntries().size()));
         }
         if (signsAnother(bundle, sha256)) {
-            return new Refused("it belongs to a file with another content");
+            return new Refused("it belongs to a file with different content");
         }
         X509Certificate certificate = Certificates.getLeaf(bundle.getCertPath());
         String signer = name(certificate);
@@ -210,10 +210,10 @@ public final class BundleVerifier {
     /** The library tells its reasons apart by text only. */
     private static String reason(String message) {
         if (message.contains("SCT")) {
-            return "the certificate is in no trusted log of certificates";
+            return "the certificate is not in a trusted certificate log";
         }
         if (message.contains("Fulcio")) {
-            return "the certificate comes from no trusted authority";
+            return "the certificate was not issued by a trusted authority";
         }
         if (message.contains("log entry")) {
             return "the entry of the transparency log is not genuine";

@@ -72,7 +72,7 @@ final class TargetOptions {
             }
             return url;
         } catch (URISyntaxException e) {
-            throw new SimException("--server " + text + " is no address" + example);
+            throw new SimException("--server " + text + " is not a valid address" + example);
         }
     }
 

@@ -140,7 +140,7 @@ public final class WrittenScalar {
                 step.region(end, path.length());
             }
             if (end < path.length() || steps.isEmpty()) {
-                throw failure(path + " is no path of keys with dots between them");
+                throw failure(path + " is not a path of keys separated by dots");
             }
             return steps.stream()
                     .map(each -> each.startsWith(".") ? each.substring(1) : each)
@@ -207,7 +207,7 @@ public final class WrittenScalar {
                         case PLAIN, JSON_SCALAR_STYLE -> "";
                         case SINGLE_QUOTED -> "'";
                         case DOUBLE_QUOTED -> "\"";
-                        case LITERAL, FOLDED -> throw failure(path + " is a text of several lines");
+                        case LITERAL, FOLDED -> throw failure(path + " is a multi-line string");
                     };
             String value = event.getValue();
             int end =

@@ -144,10 +144,10 @@ final class YamlComposer {
 
     private static YamlNode.ScalarNode keyNode(YamlNode node, Event event) {
         if (!(node instanceof YamlNode.ScalarNode key)) {
-            throw failure("a key must be a text, not a list or a map", event);
+            throw failure("a key must be a string, not a list or a map", event);
         }
         if (key.isNull()) {
-            throw failure("a key must not be null; put it in quotes if it is a text", event);
+            throw failure("a key must not be null; put it in quotes if it is a string", event);
         }
         return key;
     }

@@ -41,7 +41,7 @@ class RolloutPlannerTest {
                         new Effect.Notify(
                                 NEXT,
                                 "rollout.started",
-                                "fleet %s will get configuration c0ffeec0ffee (agents: 1)"
+                                "fleet %s will get configuration c0ffeec0ffee (1 agent)"
                                         .formatted(TestAgent.FLEET)));
     }
 

@@ -57,7 +57,7 @@ final class BundleVerifierTest {
         byte[] changed = JAR.clone();
         changed[31] ^= 1;
         assertThat(reason(verifier.verify(changed, bundle, JAR_SIGNER)))
-                .contains("another content");
+                .contains("different content");
         for (String name : List.of("no-set", "signature", "two-entries")) {
             byte[] mutated = read("public/mutated-" + name + ".sigstore.json");
             assertThat(verifier.verify(JAR, mutated, JAR_SIGNER))
@@ -93,9 +93,11 @@ final class BundleVerifierTest {
         assertThat(reasons)
                 .containsEntry(
                         "late-set", "it was signed at a time when the certificate was not valid")
-                .containsEntry("other-root", "the certificate comes from no trusted authority")
                 .containsEntry(
-                        "no-entry", "it is no bundle with a certificate, a log entry and its proof")
+                        "other-root", "the certificate was not issued by a trusted authority")
+                .containsEntry(
+                        "no-entry",
+                        "it is not a bundle with a certificate, a log entry and its proof")
                 .containsEntry("two-entries", "it has 2 log entries, not one")
                 .containsEntry("wrong-proof", "the entry of the transparency log is not genuine");
     }

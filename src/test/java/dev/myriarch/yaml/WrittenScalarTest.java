@@ -111,13 +111,13 @@ class WrittenScalarTest {
         refused("image: [1]", "image[1]", "no value at image[1]");
         refused("image: {tag}", "image.tag", "has no value");
         refused("tag: !!null ~", "tag", "has no value");
-        refused("tag: |\n  0.149.0\n", "tag", "several lines");
+        refused("tag: |\n  0.149.0\n", "tag", "multi-line");
         refused("tag: \"0.149\\u002e0\"\n", "tag", "written with escapes");
         refused("tag: a\n  b\n", "tag", "several lines");
         refused("a: &a 0.149.0\ntag: *a\n", "tag", "is an alias");
         refused("a: &a {tag: 0.149.0}\nb:\n  <<: *a\n", "b.tag", "is an alias");
         refused("tag: 1\n---\ntag: 2\n", "tag", "several documents");
-        refused("tag: 1", "a..b", "no path");
+        refused("tag: 1", "a..b", "not a path");
         refused("{{ .Values.x }}: [", "tag", "");
     }
 

@@ -193,7 +193,7 @@ class YamlReaderTest {
         refused("a: 1\n b: 2\n", 2, 3, "mapping values are not allowed here");
         refused("a: 1\nb: 2\na: 3\n", 3, 1, "the key \"a\" occurs twice, first in line 1");
         refused("1: a\n\"1\": b\n", 2, 1, "the key \"1\" occurs twice");
-        refused("? [a]\n: b\n", 1, 3, "a key must be a text");
+        refused("? [a]\n: b\n", 1, 3, "a key must be a string");
         refused("~: a\n", 1, 1, "a key must not be null");
         refused("a: *b\n", 1, 4, "the anchor \"b\" is not known");
         refused("a: &b [*b]\n", 1, 8, "the anchor \"b\" contains itself");

@@ -228,7 +228,7 @@ public final class DecisionStorePg implements DecisionStore {
                 Optional.empty(),
                 Optional.empty(),
                 actor,
-                "created, agents: %d".formatted(targets),
+                "created for %d %s".formatted(targets, targets == 1 ? "agent" : "agents"),
                 Value.emptyMapping());
     }
 

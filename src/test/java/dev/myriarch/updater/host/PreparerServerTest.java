@@ -215,7 +215,7 @@ class PreparerServerTest {
                         Map.of(),
                         good.sha256(),
                         offer("/packages/whole", "another-version").signature()),
-                "another content");
+                "different content");
         signer = "^https://github\\.com/somebody/else$";
         refused(good, "not the expected signer");
         assertThat(folder.resolve("staging")).doesNotExist();
