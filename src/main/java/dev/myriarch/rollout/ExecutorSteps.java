@@ -85,9 +85,11 @@ final class ExecutorSteps {
                         && (isBack ? ReturnRules.isDue(target) : mayStart(draft, slots, each))) {
                     due.add(update);
                     if (!Slots.hasSlot(target)) {
-                        draft.update(
-                                each,
-                                target.with(target.state(), target.observations().asked(now)));
+                        Observations seen =
+                                isBack
+                                        ? target.observations()
+                                        : target.observations().found(isIll(draft.context(), each));
+                        draft.update(each, target.with(target.state(), seen.asked(now)));
                     }
                 }
             }
@@ -178,11 +180,18 @@ final class ExecutorSteps {
                 && target.state().status() != TargetStatus.CANCELLED;
     }
 
+    private static boolean isIll(Context context, TargetView view) {
+        return view.agent().filter(agent -> Facts.isIll(context, agent)).isPresent();
+    }
+
     private static RolloutTarget started(
             Context context, TargetView view, Answer answer, Instant calledAt) {
         RolloutTarget target = view.target();
         State state = target.state();
-        boolean isIll = view.agent().filter(agent -> Facts.isIll(context, agent)).isPresent();
+        // The update may have stopped or harmed the collector before the executor answered.
+        boolean wasWell =
+                Slots.hasSlot(target) && target.observations().before() == Observations.Before.WELL;
+        boolean isIll = !wasWell && isIll(context, view);
         return switch (answer) {
             case Answer.Started(String reference) ->
                     target.with(

@@ -86,9 +86,15 @@ public record Observations(
      * @param isIll whether it is unhealthy now
      */
     Observations started(boolean isIll) {
+        return planned(found(isIll).before());
+    }
+
+    /** Remembers how the agent is just before the change. */
+    Observations found(boolean isIll) {
         boolean isHarmed = before == Before.HARMED;
         Before now = isHarmed ? before : isIll ? Before.UNWELL : Before.WELL;
-        return fresh(now, Optional.empty(), Optional.empty());
+        return new Observations(
+                wasHealthy, isUnwell, relapses, now, waitingSince, returningSince, asked, deferral);
     }
 
     /** At the begin of the way back. */

@@ -96,6 +96,22 @@ class VersionRolloutTest {
 
     /** A call may have reached the executor although nobody is left who hears the answer. */
     @Test
+    void anAgentThatFallsIllWhileTheExecutorWorksIsNotExcused() {
+        lab.agent(1, agent -> agent.unhealthy("disk full", lab.now)).tick();
+        lab.write(
+                RolloutDecider.decide(
+                        lab.view(RolloutLab.TICK),
+                        new EngineEvent.ExecutorNeeded(0, asked().updates()),
+                        lab.now));
+        lab.agent(0, agent -> agent.unhealthy("Supervisor is shutdown", lab.now));
+        answer(_ -> new Answer.Started(""));
+
+        lab.after(Duration.ofMinutes(30));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.FAILED);
+        assertThat(lab.reason(1)).isEqualTo("unhealthy_before");
+    }
+
+    @Test
     void whoeverLeadsNextCountsWhatTheExecutorWasAskedFor() {
         RolloutLab one =
                 RolloutLab.of(
