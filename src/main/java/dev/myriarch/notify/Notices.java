@@ -155,6 +155,16 @@ public final class Notices {
                         .map(sha -> sha.substring(0, Math.min(REVISION_DIGITS, sha.length())))
                         .orElse("");
         boolean isRefused = status.message().isEmpty();
+        if (isRefused && status.unconfirmed().isPresent()) {
+            return new Notification(
+                    NotificationEvent.GITOPS_SYNC_FAILED,
+                    newest,
+                    "Revision %s needs confirmation".formatted(newest),
+                    sentence(errors.getFirst().message()),
+                    Map.of(),
+                    "gitops",
+                    now);
+        }
         return new Notification(
                 NotificationEvent.GITOPS_SYNC_FAILED,
                 isRefused ? newest : "source since " + status.succeededAt().orElse(Instant.EPOCH),
