@@ -4,10 +4,10 @@ import { useNavigate, useSearchParams } from 'react-router';
 import { authConfigQuery, sessionKeys } from '../../shared/api/queries/session';
 import { markSignedIn, rememberCsrfToken } from '../../shared/api/session';
 import type { Me } from '../../shared/api/types';
-import { safeReturnPath } from '../../shared/lib/base';
 import { BrandMark } from '../../shared/ui/Brand';
 import { FormProblem } from './FormProblem';
 import styles from './LoginPage.module.css';
+import { useReturnPath } from './returnPath';
 import { SignIn } from './SignIn';
 
 /** What the server says in the address when a sign-in elsewhere did not work. */
@@ -22,7 +22,7 @@ export function LoginPage() {
   const [search] = useSearchParams();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const back = safeReturnPath(search.get('return'));
+  const back = useReturnPath(search);
   const error = search.get('error') ?? '';
   // Below the provider's name it stands already while it is away.
   const isSaid =
