@@ -68,6 +68,7 @@ export const WORDS: Record<string, Words> = {
   'notification.test': ['tested the channel', 'test the channel', ''],
   'saved_filter.create': ['saved a filter', 'save a filter'],
   'saved_filter.delete': ['deleted a saved filter', 'delete a saved filter'],
+  'system.drop_old_offers': ['dropped the offers of a backup', 'drop the offers of a backup'],
   'system.read_only': ['stopped or allowed all changes', 'stop or allow all changes'],
   'audit.continue': ['resumed the audit log; earlier entries may be missing', 'continue', ''],
   'signing_key.rotate': ['rotated the evidence signing key', 'rotate the signing key', ''],

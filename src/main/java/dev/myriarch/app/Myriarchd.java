@@ -19,6 +19,8 @@ public final class Myriarchd {
                     ServeCommand.class,
                     DevCommand.class,
                     MigrateCommand.class,
+                    StopChangesCommand.class,
+                    DropOldOffersCommand.class,
                     HealthcheckCommand.class,
                     ConfigCommand.class,
                     AuthCommand.class,

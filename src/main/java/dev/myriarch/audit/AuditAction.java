@@ -84,6 +84,10 @@ public enum AuditAction {
             "system.read_only",
             "system",
             "Somebody stopped all agent changes, or allowed changes again."),
+    DROP_OLD_OFFERS(
+            "system.drop_old_offers",
+            "system",
+            "Somebody dropped the outdated offers of a restored backup."),
     ROTATE_SIGNING_KEY(
             "signing_key.rotate",
             "signing_key",

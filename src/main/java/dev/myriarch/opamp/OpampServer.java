@@ -112,6 +112,9 @@ public final class OpampServer implements AutoCloseable {
 
     /** Sends every agent what was held back while changes were stopped. */
     public void resume() {
+        // Pushes queue up, and a heartbeat that comes first must not be answered with a dropped
+        // offer.
+        sessions.all().forEach(AgentSession::wantRefresh);
         sessions.all().forEach(this::push);
     }
 

@@ -36,7 +36,15 @@ public final class ReadOnlyHandlers {
     private final InstantSource clock;
 
     /** What the switch writes to, all or nothing. */
-    public record Stores(ReadOnlyStore states, AuditLog audit) {}
+    public record Stores(ReadOnlyStore states, AuditLog audit) {
+        /** Sets the switch and records that in the audit log. */
+        public ReadOnly set(boolean enabled, Instant now, String by, String reason) {
+            ReadOnly next = states.read().next(enabled, now, by, reason);
+            states.write(next);
+            audit.record(AuditAction.SET_READ_ONLY.event(now, by, "", true, details(next)));
+            return next;
+        }
+    }
 
     /**
      * @param names of principals by their references, without those who are gone
@@ -68,13 +76,7 @@ public final class ReadOnlyHandlers {
         }
         String by = request.required(Principal.class).reference();
         Instant now = clock.instant();
-        transactions.run(stores -> {
-            ReadOnly next = stores.states().read().next(body.enabled(), now, by, reason);
-            stores.states().write(next);
-            stores.audit()
-                    .record(AuditAction.SET_READ_ONLY.event(now, by, "", true, details(next)));
-            return next;
-        });
+        transactions.run(stores -> stores.set(body.enabled(), now, by, reason));
         ReadOnlyDto state = current();
         bus.publish(new BusEvent.ReadOnlyChanged());
         return ApiResponse.json(state.toValue());

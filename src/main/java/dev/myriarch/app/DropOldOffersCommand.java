@@ -1,0 +1,58 @@
+package dev.myriarch.app;
+
+import dev.myriarch.audit.AuditAction;
+import dev.myriarch.audit.pg.AuditLogPg;
+import dev.myriarch.base.Value;
+import dev.myriarch.db.Database;
+import dev.myriarch.rollout.pg.OldOffersPg;
+import dev.myriarch.system.pg.ReadOnlyStorePg;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * The last step of a restore before changes are allowed again; replicas then reread their agents.
+ */
+@Command(
+        name = "drop-old-offers",
+        description = {
+            "Keeps a restored backup from taking hosts back to older configurations and versions.",
+            "Run it while changes are stopped, once the agents have reconnected."
+        },
+        mixinStandardHelpOptions = true)
+final class DropOldOffersCommand implements Callable<Integer> {
+    @Mixin private SettingsDatabase database = new SettingsDatabase();
+    @Spec private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        String result = database.use(open -> open.inTransaction(DropOldOffersCommand::drop));
+        Objects.requireNonNull(spec).commandLine().getOut().println(result);
+        return 0;
+    }
+
+    static String drop(Database transaction) {
+        InstantSource clock = InstantSource.system();
+        if (!new ReadOnlyStorePg(transaction, clock).read().enabled()) {
+            throw new StartupException(
+                    "changes are not stopped; first run: myriarchd stop-changes");
+        }
+        OldOffersPg offers = new OldOffersPg(transaction);
+        int configs = offers.dropConfigs(clock.instant());
+        int packages = offers.dropPackages();
+        Value.Mapping details =
+                new Value.Mapping(
+                        Map.of("configs", Value.of(configs), "packages", Value.of(packages)));
+        new AuditLogPg(transaction)
+                .record(
+                        AuditAction.DROP_OLD_OFFERS.event(
+                                clock.instant(), "system", "", true, details));
+        return "dropped offers: %d of configurations, %d of packages".formatted(configs, packages);
+    }
+}

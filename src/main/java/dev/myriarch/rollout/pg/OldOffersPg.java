@@ -1,0 +1,32 @@
+package dev.myriarch.rollout.pg;
+
+import dev.myriarch.db.Jdbc;
+import java.time.Instant;
+
+/** The offers in a restored backup, which would take hosts back in time, all at once. */
+public final class OldOffersPg {
+    /** Only where the agent already runs what Git says, so nothing gets past the waves. */
+    private static final String KEEP_RUNNING =
+            """
+            UPDATE agents SET desired_config_hash = assigned_config_hash, desired_fleet = fleet_name,
+              failed_config_hash = NULL, updated_at = ?
+            WHERE remote_config_status = 'applied' AND remote_config_hash = assigned_config_hash
+              AND desired_config_hash <> assigned_config_hash
+            """;
+
+    private final Jdbc jdbc;
+
+    public OldOffersPg(Jdbc jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Returns how many agents keep a newer configuration than the backup knows. */
+    public int dropConfigs(Instant now) {
+        return jdbc.update(KEEP_RUNNING, parameters -> parameters.instant(now));
+    }
+
+    /** Returns how many there were. An updater without an offer keeps its version. */
+    public int dropPackages() {
+        return jdbc.update("DELETE FROM package_offers", Jdbc.Binder.NONE);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.myriarch.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.myriarch.rollout.FleetInDatabase;
+import dev.myriarch.system.ReadOnly;
+import dev.myriarch.system.pg.ReadOnlyStorePg;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class DropOldOffersCommandPgTest {
+    @Test
+    void onlyAnAgentThatAlreadyRunsWhatGitSaysSkipsItsWave() {
+        try (FleetInDatabase fleet = new FleetInDatabase("{healthWait: 1s}")) {
+            fleet.activate("r1", "extensions: {}\n");
+            for (int agent : List.of(1, 2)) {
+                fleet.connect(agent, Map.of());
+                fleet.applied(agent);
+            }
+            fleet.activate("r2", "extensions: {pprof: {}}\n");
+            // It got r2 from a rollout that the backup does not know.
+            fleet.database()
+                    .update(
+                            "UPDATE agents SET remote_config_hash = assigned_config_hash WHERE id = ?",
+                            parameters -> parameters.uuid(FleetInDatabase.id(1).uuid()));
+            assertThatThrownBy(() -> DropOldOffersCommand.drop(fleet.database()))
+                    .hasMessageContaining("stop-changes");
+            new ReadOnlyStorePg(fleet.database(), fleet.clock())
+                    .write(new ReadOnly(true, FleetInDatabase.NOW, "system", "restore"));
+
+            assertThat(DropOldOffersCommand.drop(fleet.database())).contains("1 of configurations");
+            assertThat(fleet.assignment(1).desired()).isEqualTo(fleet.assignment(1).assigned());
+            assertThat(fleet.assignment(2).desired()).isNotEqualTo(fleet.assignment(2).assigned());
+        }
+    }
+}
