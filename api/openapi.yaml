@@ -2332,6 +2332,10 @@ components:
         database: {$ref: "#/components/schemas/DatabaseInfo"}
         startedAt: {type: string, format: date-time}
         readOnly: {$ref: "#/components/schemas/ReadOnly"}
+        certificateExpiresAt:
+          type: string
+          format: date-time
+          description: Of the replica that answers; absent where a proxy ends TLS
     Replica:
       type: object
       required: [id, version, startedAt, lastHeartbeatAt, isLeader, connections]
@@ -2392,6 +2396,10 @@ components:
             API and enrollment tokens that have been used and expire within 14 days, the soonest
             first; at most 20. Empty unless the caller manages tokens.
           items: {$ref: "#/components/schemas/ExpiringToken"}
+        failingChannels:
+          type: array
+          description: Notification channels whose last message failed; absent for callers with some fleets
+          items: {$ref: "#/components/schemas/ChannelInfo"}
     ExpiringToken:
       type: object
       required: [id, name, expiresAt]
@@ -3560,6 +3568,9 @@ components:
           format: int64
           description: Those that affect this fleet's components
         deprecationCount: {type: integer, format: int64}
+        changelogMissing:
+          type: boolean
+          description: A release on the way to this version has no readable changelog, so the counts may be too low
     ArtifactPage:
       type: object
       required: [items, total, limit, offset]

@@ -172,7 +172,7 @@ keep_providers() {
 # True when a source is newer than the last build, so that later starts are quick.
 outdated() {
   [ -f "$root/target/.built" ] && [ -f "$root/target/myriarch.jar" ] || return 0
-  [ -n "$(find "$root/pom.xml" "$root/api" "$root/src/main" "$root/src/build" "$root/web" \
+  [ -n "$(find "$root/pom.xml" "$root/api" "$root/src/main" "$root/src/build" "$root/docs/operate/runbooks.md" "$root/web" \
     \( -name node_modules -o -name dist -o -name schema.d.ts \) -prune \
     -o -type f -newer "$root/target/.built" -print -quit)" ]
 }

@@ -12,6 +12,7 @@ export default defineConfig({
     license: { fileName: 'third-party-licenses.txt' },
   },
   server: {
+    fs: { allow: ['.', '../docs/operate'] }, // for the runbooks
     proxy: { '/api': process.env.API ?? 'http://127.0.0.1:8090' },
   },
   test: {

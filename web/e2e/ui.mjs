@@ -123,6 +123,7 @@ async function pagesOf(page) {
     ['blueprints', '/blueprints'],
     ['blueprint', '/blueprints/linux-host'],
     ['system', '/system'],
+    ['runbook', '/runbooks/restore'],
     ['rollouts', '/rollouts'],
     ['rollouts-history', '/rollouts?tab=history'],
     ['windows', '/windows'],

@@ -13,6 +13,7 @@ const INSTALL_INPUTS = ['package-lock.json', 'package.json', '.npmrc'];
 const BUILD_INPUTS = [
   ...INSTALL_INPUTS,
   '../api/openapi.yaml',
+  '../docs/operate/runbooks.md',
   'index.html',
   'public',
   'scripts/compress.mjs',

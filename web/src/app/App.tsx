@@ -29,6 +29,7 @@ const InstallPage = lazyPage(() => import('../features/install/InstallPage'));
 const GitopsPage = lazyPage(() => import('../features/gitops/GitopsPage'));
 const NotificationsPage = lazyPage(() => import('../features/notifications/NotificationsPage'));
 const SystemPage = lazyPage(() => import('../features/system/SystemPage'));
+const RunbookPage = lazyPage(() => import('../features/runbooks/RunbookPage'));
 const AuditPage = lazyPage(() => import('../features/audit/AuditPage'));
 const UsersPage = lazyPage(() => import('../features/people/UsersPage'));
 const SessionsPage = lazyPage(() => import('../features/people/SessionsPage'));
@@ -68,6 +69,7 @@ export function App() {
               <Route path="/gitops" element={<GitopsPage />} />
               <Route path="/notifications" element={<NotificationsPage />} />
               <Route path="/system" element={<SystemPage />} />
+              <Route path="/runbooks/:name?" element={<RunbookPage />} />
               <Route path="/audit" element={<AuditPage />} />
               <Route path="/users" element={<UsersPage />} />
               <Route path="/sessions" element={<SessionsPage />} />

@@ -118,6 +118,9 @@ export function UserMenu() {
             <Link to="/system" className={styles.link} onClick={close}>
               <Icon name="plug" /> System
             </Link>
+            <Link to="/runbooks" className={styles.link} onClick={close}>
+              <Icon name="warning" /> Runbooks
+            </Link>
             <Link to="/sessions" className={styles.link} onClick={close}>
               <Icon name="screen" /> Sessions
             </Link>

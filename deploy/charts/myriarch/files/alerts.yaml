@@ -97,3 +97,30 @@ groups:
         annotations:
           summary: An administrator stopped all agent changes hours ago.
           runbook: docs/operate/alerts.md#myriarchchangesstopped
+      - alert: MyriarchCertificateExpiring
+        expr: (myriarch_tls_certificate_expiry_timestamp_seconds > 0) - time() < 7 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: The certificate of {{ $labels.instance }} has less than a week left.
+          runbook: docs/operate/alerts.md#myriarchcertificateexpiring
+      - alert: MyriarchFleetDrifting
+        expr: max(myriarch_config_proof{result="differs"}) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: Collectors are running another configuration than they were offered.
+          runbook: docs/operate/alerts.md#myriarchfleetdrifting
+      - alert: MyriarchAgentsLongOffline
+        expr: min(min_over_time(myriarch_agents{status="offline", kind="collector"}[1d])) >= 10
+        for: 1h
+        labels: {severity: info}
+        annotations:
+          summary: Ten or more collectors have been offline all day.
+          runbook: docs/operate/alerts.md#myriarchagentslongoffline
+      - alert: MyriarchUpgradeUnfinished
+        expr: count(count by (version) (myriarch_build_info)) > 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: Replicas have been running different versions for an hour.
+          runbook: docs/operate/alerts.md#myriarchupgradeunfinished

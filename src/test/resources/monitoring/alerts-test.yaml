@@ -150,3 +150,45 @@ tests:
             exp_annotations:
               summary: An administrator stopped all agent changes hours ago.
               runbook: docs/operate/alerts.md#myriarchchangesstopped
+  - interval: 1m
+    input_series:
+      # Seven days and 100 minutes; b is behind a proxy.
+      - {series: 'myriarch_tls_certificate_expiry_timestamp_seconds{instance="a"}', values: "610800x1600"}
+      - {series: 'myriarch_tls_certificate_expiry_timestamp_seconds{instance="b"}', values: "0x1600"}
+      - {series: 'myriarch_config_proof{result="differs"}', values: "0x60 2x1540"}
+      - {series: 'myriarch_agents{status="offline", kind="collector"}', values: "3x10 33x1590"}
+      - {series: 'myriarch_build_info{instance="a", version="1"}', values: "1x1600"}
+      - {series: 'myriarch_build_info{instance="b", version="2"}', values: "_x60 1x1540"}
+    alert_rule_test:
+      - {eval_time: 90m, alertname: MyriarchCertificateExpiring}
+      - eval_time: 26h
+        alertname: MyriarchCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: The certificate of a has less than a week left.
+              runbook: docs/operate/alerts.md#myriarchcertificateexpiring
+      - {eval_time: 90m, alertname: MyriarchFleetDrifting}
+      - eval_time: 26h
+        alertname: MyriarchFleetDrifting
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: Collectors are running another configuration than they were offered.
+              runbook: docs/operate/alerts.md#myriarchfleetdrifting
+      - {eval_time: 90m, alertname: MyriarchAgentsLongOffline}
+      - eval_time: 26h
+        alertname: MyriarchAgentsLongOffline
+        exp_alerts:
+          - exp_labels: {severity: info}
+            exp_annotations:
+              summary: Ten or more collectors have been offline all day.
+              runbook: docs/operate/alerts.md#myriarchagentslongoffline
+      - {eval_time: 90m, alertname: MyriarchUpgradeUnfinished}
+      - eval_time: 26h
+        alertname: MyriarchUpgradeUnfinished
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: Replicas have been running different versions for an hour.
+              runbook: docs/operate/alerts.md#myriarchupgradeunfinished

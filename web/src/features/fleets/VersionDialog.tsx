@@ -113,6 +113,7 @@ function Option({
     option.isDowngrade && option.selectable && 'downgrade',
     option.breakingCount > 0 && plural(option.breakingCount, 'breaking change'),
     option.breakingUsedCount > 0 && `${option.breakingUsedCount} affecting this fleet`,
+    option.changelogMissing && 'changelog missing: not all changes are known',
   ].filter(Boolean);
   return (
     <label className={styles.option} data-refused={!option.selectable || undefined}>

@@ -5,16 +5,20 @@ import { countText } from '../../shared/lib/numbers';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Icon } from '../../shared/ui/Icon';
 import { Panel } from '../../shared/ui/Panel';
+import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { toneIcon } from '../../shared/ui/Status';
 import { type Item, itemsOf } from './attention';
 import styles from './NeedsYou.module.css';
 import { releaseItems } from './releaseItems';
+import { certificateItems, channelItems } from './serverItems';
 import { tokenItems } from './tokenItems';
 
 export function NeedsYou({ stats }: { stats: Stats }) {
   const now = useNow();
   const items = [
+    ...certificateItems(stats.server.certificateExpiresAt, now),
     ...itemsOf(stats),
+    ...channelItems(stats.failingChannels ?? []),
     ...releaseItems(stats.latestRelease),
     ...tokenItems(stats.expiringTokens, now),
   ];
@@ -33,6 +37,11 @@ export function NeedsYou({ stats }: { stats: Stats }) {
                 <p className={styles.title}>{item.text}</p>
                 {item.details && <p className={styles.details}>{item.details}</p>}
                 {item.agents && <NamedAgents agents={item.agents} count={item.count ?? 0} />}
+                {item.runbook && (
+                  <p className={styles.named}>
+                    <RunbookLink name={item.runbook} />
+                  </p>
+                )}
               </div>
               <Link to={item.to} className={styles.link}>
                 {item.link}

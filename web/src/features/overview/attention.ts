@@ -5,6 +5,7 @@ import { listText, plural } from '../../shared/lib/numbers';
 import { headlineOf, listedStatus, needsPerson } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 import { stateStatus, type Tone } from '../../shared/lib/status';
+import type { Runbook } from '../../shared/ui/RunbookLink';
 
 type Trouble = Stats['troubles'][number];
 
@@ -15,6 +16,7 @@ export type Item = {
   to: string;
   link: string;
   details?: string | undefined;
+  runbook?: Runbook;
   /** Some of the agents that it is about, and how many there are. */
   agents?: Trouble['agents'];
   count?: number;
@@ -57,7 +59,12 @@ export function rolloutItems(rollouts: readonly RolloutSummary[]): Item[] {
 }
 
 /** What is wrong with agents, the useful half of the text first. */
-function textsOf({ state, cause, count, fleets }: Trouble): Pick<Item, 'text' | 'details'> {
+function textsOf({
+  state,
+  cause,
+  count,
+  fleets,
+}: Trouble): Pick<Item, 'text' | 'details' | 'runbook'> {
   switch (state) {
     case 'several_fleets':
       return {
@@ -72,6 +79,7 @@ function textsOf({ state, cause, count, fleets }: Trouble): Pick<Item, 'text' | 
     case 'config_differs':
       return {
         text: `${plural(count, 'agent')} ${count === 1 ? "isn't" : "aren't"} running the offered configuration`,
+        runbook: 'drift',
       };
     default:
       return {
@@ -112,6 +120,7 @@ export function itemsOf(
             text: `${plural(offline, 'agent')} ${offline === 1 ? 'is' : 'are'} offline`,
             details:
               'Agents catch up when they reconnect, unless their token or certificate has expired.',
+            runbook: 'site' as const,
             to: agentsLink({ state: 'offline' }),
             link: `Show ${offline}`,
           },

@@ -13,6 +13,7 @@ import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { RelaysPanel } from '../../shared/ui/RelaysPanel';
+import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import { Actions } from './Actions';
@@ -89,6 +90,9 @@ function View({ rollout }: { rollout: Rollout }) {
       />
       <HeadlinePanel headline={headlineOf(rollout)}>
         <Actions rollout={rollout} />
+        {(rollout.status === 'paused' || rollout.status === 'failed') && (
+          <RunbookLink name="release" />
+        )}
       </HeadlinePanel>
       <div className={styles.stack}>
         <Panel

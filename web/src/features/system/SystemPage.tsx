@@ -10,6 +10,7 @@ import { Icon } from '../../shared/ui/Icon';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
+import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { ScrollArea } from '../../shared/ui/ScrollArea';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
@@ -125,6 +126,19 @@ function Server({ info }: { info: SystemInfo }) {
         <Fact name="OpAMP address">{address(info.opampEndpoint, 'the OpAMP address')}</Fact>
         <Fact name="Database">{info.database.serverVersion}</Fact>
         <Fact name="Schema">{info.database.migrationVersion}</Fact>
+        {info.certificateExpiresAt && (
+          <Fact name="Certificate">
+            expiry <Time at={info.certificateExpiresAt} />
+          </Fact>
+        )}
+        <Fact name="Maintenance">
+          <p>
+            <RunbookLink name="upgrade" />
+          </p>
+          <p>
+            <RunbookLink name="restore" />
+          </p>
+        </Fact>
         <Fact name="API">
           <a href={serverUrl('openapi.yaml')}>openapi.yaml</a>
         </Fact>

@@ -120,7 +120,7 @@ final class DevServer implements AutoCloseable {
         core.repository().snapshot().reload();
         // A Git server may be away, so the first look at it is the one of the job.
         options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
-        new Server(settings, core, components).start(listener);
+        new Server(settings, core, components).start(listener, tls);
         metricsListener.ifPresent(ThreadHttpServer::start);
         DevFleet.start(options, url, credentials, core)
                 .ifPresent(fleet -> components.add("simulated agents", fleet));

@@ -21,8 +21,12 @@ final class InventoryGauges {
     /** What is zero has to show as well: a share of all agents is computed of it. */
     private static final Map<String, List<String>> VALUES =
             Map.of(
-                    "health", List.of("healthy", "unhealthy", "unknown"),
-                    "configSync", List.of("none", "in_sync", "pending", "failed", "drift"));
+                    "health",
+                    List.of("healthy", "unhealthy", "unknown"),
+                    "configSync",
+                    List.of("none", "in_sync", "pending", "failed", "drift"),
+                    "configProof",
+                    List.of("verified", "left_out", "differs", "unknown"));
 
     private final AgentStore agents;
     private final Leadership leadership;
@@ -49,7 +53,12 @@ final class InventoryGauges {
                         metrics.gauge(
                                 "myriarch_config_sync",
                                 "Agents by configuration state (none, in_sync, pending, failed, drift); leader only.",
-                                "state"));
+                                "state"),
+                        "configProof",
+                        metrics.gauge(
+                                "myriarch_config_proof",
+                                "Agents by whether they run the offered configuration (verified, left_out, differs, unknown); leader only.",
+                                "result"));
         leadership.onChange(this::clearUnlessLeader);
     }
 

@@ -6,6 +6,7 @@ import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.cluster.Job;
 import dev.myriarch.cluster.JobRunner;
+import dev.myriarch.gen.ChannelInfoDto;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.metrics.Counter;
@@ -22,6 +23,7 @@ import dev.myriarch.system.pg.KeyValueStorePg;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /** Tells people what happens: at once where somebody says so, and by looking where nobody does. */
@@ -88,6 +90,10 @@ final class NotificationsCapability implements Capability {
         handlers =
                 new ChannelHandlers(
                         notifier, states, new AuditLogPg(core.database()), core.clock());
+    }
+
+    List<ChannelInfoDto> failingChannels() {
+        return handlers.failing();
     }
 
     @Override

@@ -108,7 +108,7 @@ final class ProductionServer implements AutoCloseable {
         token.ifPresent(text -> ensureToken(core, issuer, text));
         enrollmentTokens.forEach(each -> each.ensure(issuer));
         core.repository().snapshot().reload();
-        new Server(settings, core, components).start(listener);
+        new Server(settings, core, components).start(listener, tls);
         metricsListener.ifPresent(ThreadHttpServer::start);
         return new ProductionServer(components, listener, metricsListener, metrics);
     }

@@ -3,9 +3,11 @@ package dev.myriarch.app;
 import dev.myriarch.cluster.JobRunner;
 import dev.myriarch.http.ClientAddress;
 import dev.myriarch.http.ThreadHttpServer;
+import dev.myriarch.http.TlsIdentity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Starts the jobs and endpoints of one replica on top of {@link Core}, and says how each is
@@ -27,7 +29,7 @@ final class Server {
     }
 
     /** Starts everything on a listener that is bound and lets people and agents in. */
-    void start(ThreadHttpServer listener) {
+    void start(ThreadHttpServer listener, Optional<TlsIdentity> tls) {
         // Removed after the jobs ended, so that no heartbeat brings it back.
         components.add("registration", () -> core.stores().replicas().remove(settings.replica()));
         JobRunner jobs =
@@ -111,8 +113,14 @@ final class Server {
                                 settings,
                                 core,
                                 readOnly::current,
+                                () -> tls.map(TlsIdentity::expiresAt),
                                 new SystemCapability.Sources(
-                                        agents, fleets, rollouts, gitops, releases)));
+                                        agents,
+                                        fleets,
+                                        rollouts,
+                                        gitops,
+                                        releases,
+                                        notifications)));
         new Endpoints(settings, core, clients)
                 .mount(listener, auth.filter(), capabilities, opamp.server().handler());
         replicas.register();

@@ -11,6 +11,7 @@ import dev.myriarch.system.ServerIdentity;
 import dev.myriarch.system.api.SavedFilterHandlers;
 import dev.myriarch.system.api.SystemHandlers;
 import dev.myriarch.system.pg.SavedFilterStorePg;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +34,25 @@ final class SystemCapability implements Capability {
             FleetsCapability fleets,
             RolloutCapability rollouts,
             GitopsCapability gitops,
-            ReleasesCapability releases) {}
+            ReleasesCapability releases,
+            NotificationsCapability notifications) {}
 
     SystemCapability(
-            ServerSettings settings, Core core, Supplier<ReadOnlyDto> readOnly, Sources sources) {
+            ServerSettings settings,
+            Core core,
+            Supplier<ReadOnlyDto> readOnly,
+            Supplier<Optional<Instant>> certificateExpiry,
+            Sources sources) {
+        core.metrics()
+                .gauge(
+                        "myriarch_tls_certificate_expiry_timestamp_seconds",
+                        "When the certificate of this replica expires, in seconds since 1970; 0 without server.tls.",
+                        () ->
+                                (double)
+                                        certificateExpiry
+                                                .get()
+                                                .orElse(Instant.EPOCH)
+                                                .getEpochSecond());
         ServerIdentity identity =
                 new ServerIdentity(
                         settings.replica(),
@@ -50,6 +66,7 @@ final class SystemCapability implements Capability {
                         core.stores().replicas(),
                         core.stores().replicas()::database,
                         readOnly,
+                        certificateExpiry,
                         new SystemHandlers.Overview(
                                 shared(sources.agents()::overview),
                                 shared(sources.agents()::collectors),
@@ -57,6 +74,7 @@ final class SystemCapability implements Capability {
                                 sources.agents()::newestRelease,
                                 sources.releases()::latestCollector,
                                 () -> expiringTokens(core),
+                                sources.notifications()::failingChannels,
                                 shared(sources.fleets()::counts),
                                 sources.rollouts()::live,
                                 sources.gitops().overview()::status),

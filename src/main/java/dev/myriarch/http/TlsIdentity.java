@@ -33,7 +33,7 @@ public final class TlsIdentity {
 
     private record Files(PemFile certificates, PemFile key, Optional<PemFile> authorities) {}
 
-    private record Loaded(String fingerprint, SSLContext context) {}
+    private record Loaded(String fingerprint, SSLContext context, Instant expiresAt) {}
 
     private TlsIdentity(TlsSettings settings, InstantSource clock) {
         this.settings = settings;
@@ -49,6 +49,11 @@ public final class TlsIdentity {
      */
     public static TlsIdentity load(TlsSettings settings, InstantSource clock) {
         return new TlsIdentity(settings, clock);
+    }
+
+    /** When the certificate in use expires. Reads no file. */
+    public Instant expiresAt() {
+        return current.expiresAt();
     }
 
     /** TLS over an accepted connection. */
@@ -146,7 +151,7 @@ public final class TlsIdentity {
                     own.getNotBefore().toInstant(),
                     own.getNotAfter().toInstant());
         }
-        return new Loaded(fingerprint(files), context);
+        return new Loaded(fingerprint(files), context, own.getNotAfter().toInstant());
     }
 
     private static String fingerprint(Files files) {

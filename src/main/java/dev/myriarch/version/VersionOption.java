@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A version that somebody may want to choose for a fleet.
@@ -28,7 +29,8 @@ public record VersionOption(
         boolean isDowngrade,
         long agents,
         List<Release.Change> breaking,
-        long deprecations) {
+        long deprecations,
+        boolean changelogMissing) {
     /** The newest first. */
     public static List<VersionOption> of(FleetState state) {
         Optional<SemanticVersion> latest = latest(state);
@@ -70,7 +72,8 @@ public record VersionOption(
                         .mapToLong(FleetState.Members::agents)
                         .sum(),
                 changes(state, version, ChangeKind.BREAKING),
-                changes(state, version, ChangeKind.DEPRECATION).size());
+                changes(state, version, ChangeKind.DEPRECATION).size(),
+                onTheWay(state, version).anyMatch(each -> each.changelogProblem().isPresent()));
     }
 
     private static boolean isSame(String reported, SemanticVersion version) {
@@ -86,13 +89,15 @@ public record VersionOption(
 
     private static List<Release.Change> changes(
             FleetState state, SemanticVersion version, ChangeKind kind) {
+        return onTheWay(state, version).flatMap(each -> each.changes(kind).stream()).toList();
+    }
+
+    /** The releases after the fleet's present version, up to this one. */
+    private static Stream<Release> onTheWay(FleetState state, SemanticVersion version) {
         Optional<SemanticVersion> start = state.start();
         return state.releases().stream()
                 .filter(each -> each.version().compareTo(version) <= 0)
                 .filter(each ->
-                        start.filter(from -> each.version().compareTo(from) > 0).isPresent())
-                .flatMap(each -> each.changes().stream())
-                .filter(change -> change.kind() == kind)
-                .toList();
+                        start.filter(from -> each.version().compareTo(from) > 0).isPresent());
     }
 }

@@ -55,6 +55,7 @@ class InventoryGaugesPgTest {
                 .contains("myriarch_agents{status=\"online\",kind=\"collector\"} 1\n")
                 .contains("myriarch_agent_health{health=\"unknown\"} 3\n")
                 .contains("myriarch_config_sync{state=\"none\"} 3\n")
+                .contains("myriarch_config_proof{result=\"unknown\"} 3\n")
                 // An alert divides by their sum, which has to be there when all are offline.
                 .contains("myriarch_agents{status=\"online\",kind=\"updater\"} 0\n")
                 .contains("myriarch_config_sync{state=\"failed\"} 0\n");

@@ -54,6 +54,25 @@ class TlsIdentityTest {
     }
 
     @Test
+    void theExpiryIsThatOfTheCertificateInUse() throws IOException {
+        SettableClock clock = new SettableClock(Instant.now());
+        TlsIdentity identity = TlsIdentity.load(settings(), clock);
+        TestCertificate next = authority.issueExpired("server");
+
+        Files.writeString(certificates(), next.pem());
+        clock.advance(Duration.ofSeconds(2));
+        identity.engine();
+        assertThat(identity.expiresAt())
+                .as("without its key")
+                .isEqualTo(server.certificate().getNotAfter().toInstant());
+
+        next.writeKey(folder, "server");
+        clock.advance(Duration.ofSeconds(2));
+        identity.engine();
+        assertThat(identity.expiresAt()).isEqualTo(next.certificate().getNotAfter().toInstant());
+    }
+
+    @Test
     void aMissingFileIsNamed() throws IOException {
         Files.delete(key());
         assertRefused(key(), "does not exist");

@@ -54,6 +54,31 @@ class ChoiceRulesTest {
         assertThat(refusal("updater", complete)).isEmpty();
     }
 
+    @Test
+    void anOptionSaysWhenAChangelogOnTheWayIsMissing() {
+        Release unread =
+                new Release(
+                        "otelcol-contrib",
+                        NEXT,
+                        release().publication(),
+                        List.of(),
+                        List.of(),
+                        Optional.of("no heading"),
+                        NOW,
+                        Optional.empty());
+        FleetState state =
+                new FleetState(
+                        fleet("manual"),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(unread),
+                        Optional.empty());
+
+        assertThat(VersionOption.of(state))
+                .extracting(VersionOption::changelogMissing)
+                .containsExactly(true, false);
+    }
+
     private static Optional<ChoiceRules.Refusal> refusal(String executor, Release release) {
         FleetState state =
                 new FleetState(

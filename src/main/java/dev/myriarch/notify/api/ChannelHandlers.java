@@ -18,6 +18,7 @@ import dev.myriarch.notify.io.Channel;
 import dev.myriarch.notify.io.Notifier;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,14 @@ public final class ChannelHandlers {
                 _ -> list(),
                 Operation.TEST_NOTIFICATION_CHANNEL,
                 this::test);
+    }
+
+    /** The channels whose last message failed. */
+    public List<ChannelInfoDto> failing() {
+        return notifier.channels().stream()
+                .map(this::channel)
+                .filter(channel -> channel.problem().isPresent())
+                .toList();
     }
 
     private ApiResponse list() {

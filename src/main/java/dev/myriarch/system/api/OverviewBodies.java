@@ -50,7 +50,8 @@ final class OverviewBodies {
                 gitops,
                 server,
                 newest.flatMap(overview.release()),
-                managesTokens(caller) ? overview.expiringTokens().get() : List.of());
+                managesTokens(caller) ? overview.expiringTokens().get() : List.of(),
+                scope.seesAll() ? Optional.of(overview.failingChannels().get()) : Optional.empty());
     }
 
     private static boolean managesTokens(Principal caller) {

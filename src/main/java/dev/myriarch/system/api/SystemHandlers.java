@@ -4,6 +4,7 @@ import dev.myriarch.auth.Principal;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.AgentFacetsDto;
+import dev.myriarch.gen.ChannelInfoDto;
 import dev.myriarch.gen.DatabaseInfoDto;
 import dev.myriarch.gen.ExpiringTokenDto;
 import dev.myriarch.gen.FleetCountsDto;
@@ -20,6 +21,7 @@ import dev.myriarch.http.ApiResponse;
 import dev.myriarch.system.DatabaseVersion;
 import dev.myriarch.system.Replicas;
 import dev.myriarch.system.ServerIdentity;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +36,7 @@ public final class SystemHandlers {
     private final Replicas replicas;
     private final Supplier<DatabaseVersion> database;
     private final Supplier<ReadOnlyDto> readOnly;
+    private final Supplier<Optional<Instant>> certificateExpiry;
     private final Overview overview;
     private final InstantSource clock;
 
@@ -45,11 +48,13 @@ public final class SystemHandlers {
             Replicas replicas,
             Supplier<DatabaseVersion> database,
             Supplier<ReadOnlyDto> readOnly,
+            Supplier<Optional<Instant>> certificateExpiry,
             Overview overview,
             InstantSource clock) {
         this.database = database;
         this.clock = clock;
         this.readOnly = readOnly;
+        this.certificateExpiry = certificateExpiry;
         this.server = server;
         this.replicas = replicas;
         this.overview = overview;
@@ -92,7 +97,8 @@ public final class SystemHandlers {
                 server.opampEndpoint(),
                 new DatabaseInfoDto(true, version.server(), version.schema()),
                 server.startedAt(),
-                readOnly.get());
+                readOnly.get(),
+                certificateExpiry.get());
     }
 
     private static ReplicaDto replica(Replicas.Replica replica, boolean leader) {
@@ -121,6 +127,7 @@ public final class SystemHandlers {
             Supplier<Optional<SemanticVersion>> newest,
             Function<SemanticVersion, Optional<ReleaseSummaryDto>> release,
             Supplier<List<ExpiringTokenDto>> expiringTokens,
+            Supplier<List<ChannelInfoDto>> failingChannels,
             Function<FleetScope, List<FleetCountsDto>> fleets,
             Supplier<List<RolloutSummaryDto>> rollouts,
             Function<FleetScope, GitOpsSyncStatusDto> gitops) {}

@@ -69,7 +69,8 @@ public final class VersionBodies {
                 option.agents(),
                 option.breaking().size(),
                 option.breaking().stream().filter(each -> impact.of(each).agents() > 0).count(),
-                option.deprecations());
+                option.deprecations(),
+                Optional.of(option.changelogMissing()));
     }
 
     private static List<PlatformCountDto> platforms(FleetState state) {

@@ -116,6 +116,7 @@ final class SystemHandlersTest {
                                         Optional.empty(),
                                         Optional.empty(),
                                         Optional.empty()),
+                        Optional::empty,
                         new SystemHandlers.Overview(
                                 _ ->
                                         facets(
@@ -134,6 +135,7 @@ final class SystemHandlersTest {
                                 _ -> List.of(),
                                 () -> SemanticVersion.parse("0.150.0"),
                                 _ -> Optional.empty(),
+                                List::of,
                                 List::of,
                                 _ -> List.of(),
                                 List::of,

@@ -1,0 +1,22 @@
+import { Link } from 'react-router';
+import styles from './RunbookLink.module.css';
+
+/** The sections of docs/operate/runbooks.md. */
+export const RUNBOOKS = {
+  upgrade: 'Upgrade myriarch',
+  restore: 'Restore a backup',
+  certificate: 'A certificate is expiring',
+  drift: 'A fleet is drifting',
+  site: 'A site is cut off',
+  release: 'A bad release',
+} as const;
+
+export type Runbook = keyof typeof RUNBOOKS;
+
+export function RunbookLink({ name }: { name: Runbook }) {
+  return (
+    <Link to={`/runbooks/${name}`} className={styles.link}>
+      Runbook: {RUNBOOKS[name]}
+    </Link>
+  );
+}
