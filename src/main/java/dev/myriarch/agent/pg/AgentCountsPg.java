@@ -65,6 +65,20 @@ public final class AgentCountsPg {
                                 && known.containsAll(filter.attributes().keySet()));
     }
 
+    /**
+     * The condition of a query that the counts {@link #know}; it fits {@code agent_listing} too.
+     */
+    static AgentFilter filter(AgentQuery query) {
+        AgentFilter seen = AgentFilter.apartFromDimensions(query);
+        AgentFilter kinds = AgentFilter.ofDimensions(query);
+        return new AgentFilter(
+                seen.sql() + " AND " + kinds.sql(),
+                parameters -> {
+                    seen.binder().bind(parameters);
+                    kinds.binder().bind(parameters);
+                });
+    }
+
     /** How many agents match. */
     record Total(String sql, Jdbc.Binder binder) {
         static Total of(AgentQuery query) {
@@ -75,15 +89,11 @@ public final class AgentCountsPg {
                                 + filter.sql(),
                         filter.binder());
             }
-            AgentFilter seen = AgentFilter.apartFromDimensions(query);
-            AgentFilter kinds = AgentFilter.ofDimensions(query);
+            AgentFilter filter = filter(query);
             return new Total(
-                    "SELECT COALESCE(sum(agents), 0)::bigint AS total FROM agent_counts AS listing WHERE %s AND %s"
-                            .formatted(seen.sql(), kinds.sql()),
-                    parameters -> {
-                        seen.binder().bind(parameters);
-                        kinds.binder().bind(parameters);
-                    });
+                    "SELECT COALESCE(sum(agents), 0)::bigint AS total FROM agent_counts AS listing WHERE "
+                            + filter.sql(),
+                    filter.binder());
         }
     }
 

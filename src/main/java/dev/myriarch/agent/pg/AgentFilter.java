@@ -29,10 +29,10 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
     static final String EVERYTHING = "TRUE";
 
     private static final String BY_HOST_NAME = "hostname";
-    private static final String BY_STATE = "state";
+    static final String BY_STATE = "state";
 
     /** The place of the state among all of them, the worst first. */
-    private static final String SEVERITY =
+    static final String SEVERITY =
             "array_position(ARRAY['%s'], listing.state)"
                     .formatted(String.join("', '", AgentState.texts()));
 

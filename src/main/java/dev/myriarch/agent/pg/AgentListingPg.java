@@ -6,6 +6,7 @@ import dev.myriarch.agent.AgentMap;
 import dev.myriarch.agent.AgentPage;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentState;
+import dev.myriarch.agent.ListPosition;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
 import java.util.ArrayList;
@@ -27,15 +28,26 @@ final class AgentListingPg {
         this.jdbc = jdbc;
     }
 
-    /**
-     * @param filter selects the items; the total is that of the whole query
-     */
-    AgentPage list(AgentQuery query, AgentFilter filter) {
+    AgentPage list(AgentQuery query) {
+        if (WorstFirst.serves(query)) {
+            WorstFirst ids = WorstFirst.of(query);
+            return page(query, pageSql(query, ids.sql()), ids.binder());
+        }
+        AgentFilter filter = AgentFilter.of(query);
+        return page(query, pageSql(query, filter), filter.binder());
+    }
+
+    AgentPage listAfter(AgentQuery query, ListPosition position) {
+        AgentFilter filter = AgentFilter.of(query).after(position);
+        return page(query, pageSql(query, filter), filter.binder());
+    }
+
+    private AgentPage page(AgentQuery query, String sql, Jdbc.Binder binder) {
         List<Agent> items =
                 jdbc.list(
-                        pageSql(query, filter),
+                        sql,
                         parameters -> {
-                            filter.binder().bind(parameters);
+                            binder.bind(parameters);
                             parameters.integer(query.limit()).integer(query.offset());
                         },
                         AgentRow::read);
@@ -52,11 +64,12 @@ final class AgentListingPg {
      * otherwise carry every column of all agents that match.
      */
     static String pageSql(AgentQuery query, AgentFilter filter) {
+        return pageSql(query, idsSql(query, filter));
+    }
+
+    private static String pageSql(AgentQuery query, String ids) {
         return "SELECT %s FROM agents WHERE id = ANY (ARRAY(%s LIMIT ? OFFSET ?)) ORDER BY %s"
-                .formatted(
-                        AgentRow.LISTED_COLUMNS,
-                        idsSql(query, filter),
-                        AgentFilter.order(query.sort()));
+                .formatted(AgentRow.LISTED_COLUMNS, ids, AgentFilter.order(query.sort()));
     }
 
     List<AgentId> matching(AgentQuery query) {

@@ -114,12 +114,12 @@ public final class AgentStorePg implements AgentStore {
 
     @Override
     public AgentPage list(AgentQuery query) {
-        return listing.list(query, AgentFilter.of(query));
+        return listing.list(query);
     }
 
     @Override
     public AgentPage listAfter(AgentQuery query, ListPosition position) {
-        return listing.list(query, AgentFilter.of(query).after(position));
+        return listing.listAfter(query, position);
     }
 
     @Override

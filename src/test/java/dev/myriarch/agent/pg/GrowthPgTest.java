@@ -10,6 +10,7 @@ import dev.myriarch.auth.EnrollmentToken;
 import dev.myriarch.auth.pg.EnrollmentTokenStorePg;
 import dev.myriarch.db.Database;
 import dev.myriarch.db.Jdbc;
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.notify.pg.OfflineAgentsPg;
 import dev.myriarch.release.pg.ComponentGroupsPg;
@@ -213,5 +214,39 @@ class GrowthPgTest {
                                                                 .items())
                                                 .isEqualTo(byOffset.subList(1, 11))))
                 .isLessThanOrEqualTo(ofTheFirstPage + 10);
+    }
+
+    @Test
+    void pagesWithTheWorstFirstAreThoseOfTheSortedFleet() {
+        AgentStorePg store = new AgentStorePg(DATABASE);
+        for (AgentQuery query :
+                List.of(
+                        AgentQuery.all(),
+                        AgentQuery.ofKinds(List.of("collector")),
+                        AgentQuery.all().with("fleet", List.of("fleet-1")))) {
+            List<AgentId> sorted = store.matching(query.page("state", 1, 0));
+            List<AgentId> paged = new ArrayList<>();
+            for (int offset = 0; offset < sorted.size() + 170; offset += 170) {
+                store.list(query.page("state", 170, offset))
+                        .items()
+                        .forEach(agent -> paged.add(agent.id()));
+            }
+            assertThat(paged).isNotEmpty().isEqualTo(sorted);
+        }
+    }
+
+    @Test
+    void theFirstPageWithTheWorstFirstReadsLittleBesidesTheCounts() {
+        AgentQuery query =
+                AgentQuery.all().with("state", List.of("unhealthy", "ok")).page("state", 5, 0);
+        long counts = Long.parseLong(counted("count(*)", "agent_counts").getFirst());
+
+        assertThat(
+                        RowsRead.during(
+                                DATABASE,
+                                each ->
+                                        assertThat(new AgentStorePg(each).list(query).items())
+                                                .hasSize(5)))
+                .isLessThan(2 * counts + AGENTS / 10);
     }
 }
