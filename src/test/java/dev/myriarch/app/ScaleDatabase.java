@@ -183,6 +183,14 @@ final class ScaleDatabase implements AutoCloseable {
                 row -> row.text("line"));
     }
 
+    Instant lastOffer() {
+        return database.one(
+                        "SELECT max(at) AS at FROM agent_events WHERE type = 'config_offered'",
+                        Jdbc.Binder.NONE,
+                        row -> row.instant("at"))
+                .orElseThrow();
+    }
+
     long failedTargets() {
         return number("SELECT count(*) AS number FROM rollout_targets WHERE status = 'failed'");
     }

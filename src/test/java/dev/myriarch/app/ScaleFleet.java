@@ -35,8 +35,13 @@ final class ScaleFleet implements AutoCloseable {
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:-UsePerfData",
                     "-XX:G1PeriodicGCInterval=15000",
-                    "-XX:MinHeapFreeRatio=10",
-                    "-XX:MaxHeapFreeRatio=30",
+                    "-XX:MinHeapFreeRatio=35",
+                    "-XX:MaxHeapFreeRatio=50",
+                    "-XX:-G1UseAdaptiveIHOP",
+                    "-XX:InitiatingHeapOccupancyPercent=70",
+                    "-XX:MaxInlineLevel=6",
+                    "-XX:FreqInlineSize=70",
+                    "-XX:InlineSmallCode=700",
                     "-XX:TrimNativeHeapInterval=15000",
                     "--enable-native-access=ALL-UNNAMED");
 
@@ -329,20 +334,13 @@ final class ScaleFleet implements AutoCloseable {
 
     private void change() {
         long expected = total("configsApplied") + agents();
-        long offered = offers() + agents();
+
         changes++;
         cluster.change(changes + 1 + "s");
-        Duration begin = watch.elapsed();
-        await("every agent is offered the change", () -> offers() >= offered);
-        watch.mark("seconds until all are offered it", begin);
+        Instant begin = Instant.now();
         await("every agent has the change", () -> total("configsApplied") >= expected);
-    }
-
-    private long offers() {
-        return replicas.stream()
-                .mapToLong(
-                        each -> (long) cluster.metric(each, "myriarch_opamp_config_offers_total"))
-                .sum();
+        watch.mark(
+                "seconds until all are offered it", Duration.between(begin, database.lastOffer()));
     }
 
     private void replaceLeader() {
@@ -368,7 +366,7 @@ final class ScaleFleet implements AutoCloseable {
         }
         Duration ready = watch.elapsed();
         awaitBack(now, connections());
-        watch.mark("seconds from ready until all are online", ready);
+        watch.mark("seconds from ready until all are online", watch.elapsed().minus(ready));
     }
 
     private void versions() {

@@ -39,8 +39,8 @@ final class ScaleWatch {
     }
 
     /** Notes how long a part of the current phase took. */
-    void mark(String name, Duration since) {
-        marks.put(name, elapsed().minus(since).toMillis() / 1e3);
+    void mark(String name, Duration time) {
+        marks.put(name, time.toMillis() / 1e3);
     }
 
     Map<String, Double> takeMarks() {
