@@ -3,14 +3,39 @@ package dev.myriarch.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.artifact.pg.PackageOfferStorePg;
+import dev.myriarch.domain.AgentId;
+import dev.myriarch.opamp.StoredPackages;
 import dev.myriarch.rollout.FleetInDatabase;
 import dev.myriarch.system.ReadOnly;
 import dev.myriarch.system.pg.ReadOnlyStorePg;
+import dev.myriarch.testing.DirectBus;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class DropOldOffersCommandPgTest {
+    @Test
+    void anUpdaterLosesItsOfferButOnlyWhileChangesAreStopped() {
+        try (FleetInDatabase fleet = new FleetInDatabase("{healthWait: 1s}")) {
+            fleet.activate("r1", "extensions: {}\n");
+            fleet.connect(1, Map.of());
+            fleet.database().update("UPDATE agents SET kind = 'updater'", _ -> {});
+            AgentId updater = FleetInDatabase.id(1);
+            new StoredPackages(fleet.database(), new DirectBus())
+                    .offer(updater, "0.150.0", FleetInDatabase.NOW);
+            PackageOfferStorePg offers = new PackageOfferStorePg(fleet.database());
+            assertThatThrownBy(() -> DropOldOffersCommand.drop(fleet.database()))
+                    .hasMessageContaining("stop-changes");
+            assertThat(offers.find(updater)).isPresent();
+            new ReadOnlyStorePg(fleet.database(), fleet.clock())
+                    .write(new ReadOnly(true, FleetInDatabase.NOW, "system", "restore"));
+
+            assertThat(DropOldOffersCommand.drop(fleet.database())).endsWith("1 of packages");
+            assertThat(offers.find(updater)).isEmpty();
+        }
+    }
+
     @Test
     void onlyAnAgentThatAlreadyRunsWhatGitSaysSkipsItsWave() {
         try (FleetInDatabase fleet = new FleetInDatabase("{healthWait: 1s}")) {

@@ -119,6 +119,18 @@ class OwedPushServerTest {
     }
 
     @Test
+    void afterResumingAHeartbeatThatOvertakesItsPushIsAnsweredFromTheDatabase() throws Exception {
+        TestReplica.Socket socket = agent(1);
+        replica.stopPushing();
+        desireConfig(1);
+        assertThat(socket.ask(message(1, 1).build()).hasRemoteConfig()).isFalse();
+
+        replica.server.resume();
+
+        offersConfig(socket.ask(message(1, 2).build()));
+    }
+
+    @Test
     void pushesToAllAgentsAskTheDatabaseAFewAtATime() throws Exception {
         List<TestReplica.Socket> sockets = new ArrayList<>();
         for (int number = 1; number <= AGENTS; number++) {

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Artifacts that are ready, and offers of them. Confined to one test. */
-final class StoredPackages {
+public final class StoredPackages {
     static final DownloadTokens TOKENS = new DownloadTokens(new byte[32], Duration.ofHours(24));
     static final String INNER = "http://myriarch.svc:8080";
 
@@ -34,7 +34,7 @@ final class StoredPackages {
     private final PackageOfferStorePg store;
     private final PackageOffers offers;
 
-    StoredPackages(Database database, EventBus bus) {
+    public StoredPackages(Database database, EventBus bus) {
         artifacts = new ArtifactStorePg(database);
         store = new PackageOfferStorePg(database);
         offers = new PackageOffers(store, bus);
@@ -87,7 +87,7 @@ final class StoredPackages {
     }
 
     /** Offers a version, or offers it once more. */
-    PackageOffer offer(AgentId updater, String version, Instant now) {
+    public PackageOffer offer(AgentId updater, String version, Instant now) {
         assertThat(
                         offers.offer(
                                 updater,

@@ -118,6 +118,11 @@ final class TestReplica implements AutoCloseable {
         http.start();
     }
 
+    /** From now on no push gets its turn. */
+    void stopPushing() {
+        pushes.close();
+    }
+
     URI uri(String scheme) {
         return URI.create(
                 "%s://127.0.0.1:%d/v1/opamp".formatted(scheme, http.getAddress().getPort()));
