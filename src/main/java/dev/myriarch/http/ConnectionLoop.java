@@ -70,6 +70,9 @@ final class ConnectionLoop implements Runnable {
         try {
             connection.open(runtime.tls().get().handshakeLimit());
             return !runtime.connections().stopping();
+        } catch (HandshakeGate.BusyException busy) {
+            runtime.counters().refused.increment();
+            return false;
         } catch (IOException failure) {
             runtime.counters().failedHandshakes.increment();
             LOG.log(

@@ -89,7 +89,7 @@ public final class HttpMetrics {
         perListener(
                 registry,
                 "myriarch_http_refused_connections_total",
-                "Connections that were closed at once because too many were open.",
+                "Connections that were closed because too many were open or waiting for TLS.",
                 ServerStats::refused);
         perListener(
                 registry,
@@ -99,7 +99,7 @@ public final class HttpMetrics {
         perListener(
                 registry,
                 "myriarch_http_failed_handshakes_total",
-                "Connections that ended before TLS was established.",
+                "Connections that ended before TLS was established, except refused ones.",
                 ServerStats::failedHandshakes);
     }
 

@@ -8,11 +8,11 @@ import java.util.Map;
  * @param openConnections now, upgraded ones included
  * @param upgradedConnections now
  * @param accepted connections since the start
- * @param refused connections closed at once because too many were open
+ * @param refused connections closed because too many were open or waiting for TLS
  * @param displaced connections that were closed to make room for others
  * @param requests request heads that were accepted
  * @param badRequests requests that were refused by the server itself
- * @param failedHandshakes connections that ended before TLS was established
+ * @param failedHandshakes connections that ended before TLS was established, except refused ones
  * @param loopArrivals times that something arrived on a resting connection and an event loop dealt
  *     with all of it
  * @param threadArrivals times that it was left to a virtual thread

@@ -25,7 +25,7 @@ public final class TlsIdentity {
 
     private final TlsSettings settings;
     private final InstantSource clock;
-    private final HandshakeGate gate = new HandshakeGate();
+    private final HandshakeGate gate;
     private final AtomicReference<Instant> lastCheck;
     private volatile Loaded current;
     // Fingerprint, or message, of what was refused last, which is logged once.
@@ -35,7 +35,8 @@ public final class TlsIdentity {
 
     private record Loaded(String fingerprint, SSLContext context, Instant expiresAt) {}
 
-    private TlsIdentity(TlsSettings settings, InstantSource clock) {
+    TlsIdentity(TlsSettings settings, InstantSource clock, HandshakeGate gate) {
+        this.gate = gate;
         this.settings = settings;
         this.clock = clock;
         lastCheck = new AtomicReference<>(clock.instant());
@@ -48,7 +49,7 @@ public final class TlsIdentity {
      * @throws TlsFileException when one cannot be used
      */
     public static TlsIdentity load(TlsSettings settings, InstantSource clock) {
-        return new TlsIdentity(settings, clock);
+        return new TlsIdentity(settings, clock, new HandshakeGate());
     }
 
     /** When the certificate in use expires. Reads no file. */

@@ -38,6 +38,7 @@ final class TlsTransport implements Transport {
     private final TlsInput input;
     private final TlsLoop loop;
     private @Nullable volatile SSLEngine opened;
+    private boolean begun;
     private boolean goodbyeSaid;
     private volatile boolean woken;
     // The reader is writing, an alert or an answer to the peer's change of keys.
@@ -56,7 +57,13 @@ final class TlsTransport implements Transport {
 
     @Override
     public void open() throws IOException {
+        // Before anything is spent on an engine.
+        if (!gate.hasRoomFor(client())) {
+            throw new HandshakeGate.BusyException();
+        }
         SSLEngine engine = engines.get();
+        // By a client's first step at the gate, the server has done its part already.
+        begun = engine.getUseClientMode();
         opened = engine;
         try {
             engine.beginHandshake();
@@ -66,6 +73,10 @@ final class TlsTransport implements Transport {
             sendAlert(engine);
             throw failure;
         }
+    }
+
+    private String client() {
+        return ClientAddress.limiterKey(raw.remoteAddress().getAddress());
     }
 
     private void handshake(SSLEngine engine) throws IOException {
@@ -85,13 +96,18 @@ final class TlsTransport implements Transport {
         for (Runnable task = engine.getDelegatedTask();
                 task != null;
                 task = engine.getDelegatedTask()) {
-            Runnable next = task;
-            gate.run(() -> {
-                // A connection that timed out at the gate needs no handshake.
+            if (!(begun ? gate.proceed() : gate.begin(client())).join()) {
+                throw new HandshakeGate.BusyException();
+            }
+            begun = true;
+            try {
+                // A connection that timed out or was displaced at the gate needs no handshake.
                 if (!woken) {
-                    next.run();
+                    task.run();
                 }
-            });
+            } finally {
+                gate.leave();
+            }
             if (woken) {
                 throw new EOFException("the handshake took too long");
             }
@@ -316,6 +332,7 @@ final class TlsTransport implements Transport {
 
     @Override
     public void kill() {
+        woken = true;
         raw.kill();
     }
 

@@ -9,22 +9,30 @@ import dev.myriarch.testing.Await;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestCertificate;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -94,6 +102,62 @@ class TlsServerTest {
 
     private static RawClient raw(TestServer server, SSLContext context) throws IOException {
         return new RawClient(connect(server, context));
+    }
+
+    @Test
+    void noHandshakeIsComputedForAConnectionThatWasClosedWhileItWaited() throws Exception {
+        TlsFiles files = TlsFiles.in(folder);
+        SSLEngine client = files.client().createSSLEngine();
+        client.setUseClientMode(true);
+        ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+        client.wrap(ByteBuffer.allocate(0), hello);
+        SSLEngine engine = TlsFiles.identity(files.settings()).engine();
+        AtomicInteger clockReads = new AtomicInteger();
+        HandshakeGate gate = new HandshakeGate(0, clockReads::incrementAndGet);
+        try (ServerSocketChannel listener =
+                        ServerSocketChannel.open()
+                                .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+                SocketChannel peer = SocketChannel.open(listener.getLocalAddress())) {
+            peer.write(hello.flip());
+            Transport tls =
+                    new TlsTransport(
+                            new SocketTransport(listener.accept(), 4096), () -> engine, gate);
+            FutureTask<Boolean> opening =
+                    new FutureTask<>(() -> {
+                        tls.open();
+                        return true;
+                    });
+            Thread.startVirtualThread(opening);
+            Await.until("it waits at the gate", WAIT, () -> clockReads.get() > 0);
+
+            tls.kill();
+            gate.leave();
+
+            assertThatThrownBy(opening::get).hasCauseInstanceOf(IOException.class);
+            assertThat(engine.getHandshakeSession()).isNull();
+        }
+    }
+
+    @Test
+    void aHandshakeThatFindsTheLineFullIsRefusedBeforeItsFirstByte() throws Exception {
+        TlsFiles files = TlsFiles.in(folder);
+        HandshakeGate gate = new HandshakeGate(1, () -> 0);
+        for (int i = 0; i <= HandshakeGate.MAX_WAITING; i++) {
+            var _ = gate.begin("127.0.0.1");
+        }
+        TlsIdentity identity = new TlsIdentity(files.settings(), InstantSource.system(), gate);
+        try (TestServer server =
+                        TestServer.start(HttpLimits.defaults(), identity, TlsServerTest::echo);
+                HttpClient client = http(files.client());
+                Socket refused = server.connect()) {
+            assertThat(refused.getInputStream().read()).isEqualTo(-1);
+            assertThat(server.http().stats().refused()).isEqualTo(1);
+
+            for (int i = 0; i <= HandshakeGate.MAX_WAITING; i++) {
+                gate.leave();
+            }
+            assertThat(get(client, server).statusCode()).isEqualTo(200);
+        }
     }
 
     @Test
