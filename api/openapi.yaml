@@ -4242,7 +4242,7 @@ components:
           enum:
             [approval, window, freeze, offline, concurrency, site_limit, applying, health_wait,
              running_proof, reconnect, artifact, executor, merge, updater_offline, no_updater, wave,
-             check, operator, outdated, leader, read_only]
+             check, operator, outdated, leader, read_only, other_rollout]
         text: {type: string, description: One human-readable sentence}
         since: {type: string, format: date-time}
         until:

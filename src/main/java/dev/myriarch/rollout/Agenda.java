@@ -234,7 +234,8 @@ public final class Agenda {
             RolloutTarget after = written.getOrDefault(agent, before.target());
             moves.merge(before.target().state().status(), -1, Integer::sum);
             moves.merge(after.state().status(), 1, Integer::sum);
-            Optional<Item> item = item(context, new TargetView(after, before.agent()));
+            Optional<Item> item =
+                    item(context, new TargetView(after, before.agent(), before.isBusyElsewhere()));
             Item known = item.isPresent() ? items.put(agent, item.get()) : items.remove(agent);
             lost += ReturnRules.isLost(after) ? 1 : 0;
             hasClosed |=

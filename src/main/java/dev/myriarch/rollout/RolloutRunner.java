@@ -177,7 +177,10 @@ public final class RolloutRunner {
      * wave may no longer hold by the time the executor gets the last batch.
      */
     public List<Effect.Update> due(RolloutId id, int wave, List<Effect.Update> updates) {
-        EngineEvent event = new EngineEvent.ExecutorNeeded(wave, updates);
+        return ticks.starting(() -> recordDue(id, new EngineEvent.ExecutorNeeded(wave, updates)));
+    }
+
+    private List<Effect.Update> recordDue(RolloutId id, EngineEvent event) {
         for (int round = 0; round < ROUNDS; round++) {
             Optional<RolloutView> view = stores.views().view(id, event, surroundings.get());
             if (view.isEmpty()) {

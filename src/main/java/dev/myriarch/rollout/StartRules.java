@@ -11,13 +11,17 @@ import java.util.Optional;
 final class StartRules {
     private static final Verdict READY = new Verdict.Ready();
 
+    /** A rollout gets no news when a target of the other rollout ends, so it looks this often. */
+    private static final int LOOK_SECONDS = 10;
+
     private StartRules() {}
 
     /**
      * @param waveStart when its wave began
      */
-    static Verdict judge(
-            Context context, Instant waveStart, RolloutTarget target, AgentView agent) {
+    static Verdict judge(Context context, Instant waveStart, TargetView view) {
+        RolloutTarget target = view.target();
+        AgentView agent = view.agent().orElseThrow();
         if (context.kind() == RolloutKind.CONFIG
                 && !Facts.is(agent.wanted().assigned(), target.refs().to())) {
             return Hold.open(Code.OUTDATED, waveStart);
@@ -32,14 +36,25 @@ final class StartRules {
             return context.now().isBefore(again) ? new Hold(Code.MERGE, since, again) : READY;
         }
         Instant graceEnd = since.plus(context.policy().timing().offlineGracePeriod());
-        if (!agent.link().online()) {
+        // A target that holds up the other rollout never waits for it, so there is no deadlock.
+        boolean givesWay = view.isBusyElsewhere() && !Slots.hasSlot(target);
+        // The restart for an update is no reason to skip the agent.
+        if (!agent.link().online() && !givesWay) {
             return offline(context, graceEnd, target, agent);
         }
         StartTime time = context.startTime(agent.place().timezone());
         if (time.obstacle().isPresent()) {
             return new Hold(time.obstacle().get(), since, time.next().orElse(Verdict.NEVER));
         }
+        if (givesWay) {
+            return new Hold(Code.OTHER_ROLLOUT, since, nextLook(context.now()));
+        }
         return context.needsUpdater() ? updater(context, since, graceEnd, target, agent) : READY;
+    }
+
+    /** At fixed times: a wake-up time that moved with every tick would be written by every tick. */
+    private static Instant nextLook(Instant now) {
+        return Instant.ofEpochSecond((now.getEpochSecond() / LOOK_SECONDS + 1) * LOOK_SECONDS);
     }
 
     /** A request is open that changes its version. */

@@ -127,12 +127,7 @@ final class Starts {
     /** The rules for a target that was not started. */
     static Verdict judge(Context context, WaveDraft wave, TargetView view) {
         return Departure.of(context, view, TargetStatus.CANCELLED)
-                .orElseGet(() ->
-                        StartRules.judge(
-                                context,
-                                wave.startedAt(),
-                                view.target(),
-                                view.agent().orElseThrow()));
+                .orElseGet(() -> StartRules.judge(context, wave.startedAt(), view));
     }
 
     /** Why a target that is ready does not start all the same. */

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Lets live rollouts go on, and remembers what spares it work: which of them had nothing to do, and
@@ -37,6 +38,9 @@ final class Ticks {
 
     /** Held for a whole tick: news that one tick has read, another would miss. */
     private final ReentrantLock turn = new ReentrantLock();
+
+    /** Fair, so that an executor waits for one part of a large rollout and not for all. */
+    private final ReentrantLock starts = new ReentrantLock(true);
 
     private final Map<RolloutId, Quiet> quiet = new ConcurrentHashMap<>();
     private final Map<RolloutId, Agenda> agendas = new HashMap<>();
@@ -75,6 +79,19 @@ final class Ticks {
             turn.unlock();
         }
         RolloutRunner.rethrow(failures);
+    }
+
+    /**
+     * Reads, decides and writes while no other thread starts targets. Otherwise a tick and an
+     * executor could both find an agent free, and start it in two rollouts.
+     */
+    <T> T starting(Supplier<T> work) {
+        starts.lock();
+        try {
+            return work.get();
+        } finally {
+            starts.unlock();
+        }
     }
 
     /** When to look at one of them again, also without an event. */
@@ -120,10 +137,14 @@ final class Ticks {
             if (view.isEmpty()) {
                 return;
             }
-            Optional<Decision> last =
-                    agenda(id).divides(view.get())
-                            ? decidePart(view.get(), begin)
-                            : decideWhole(view.get());
+            Supplier<Optional<Decision>> decide =
+                    () ->
+                            agenda(id).divides(view.get())
+                                    ? decidePart(view.get(), begin)
+                                    : decideWhole(view.get());
+            // The tick of a version rollout starts no target, and may wait for its executor.
+            boolean mayStart = view.get().rollout().change().kind() == RolloutKind.CONFIG;
+            Optional<Decision> last = mayStart ? starting(decide) : decide.get();
             if (last.isPresent()) {
                 Instant longest = clock.instant().plus(LONGEST);
                 Instant until = last.get().wakeAt().filter(longest::isAfter).orElse(longest);

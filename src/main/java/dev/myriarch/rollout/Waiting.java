@@ -34,6 +34,8 @@ public record Waiting(Code code, String text, Instant since, Optional<Instant> u
         CONCURRENCY,
         /** The same for the agents of a site. */
         SITE_LIMIT,
+        /** The fleet's rollout of the other kind is changing the agent. */
+        OTHER_ROLLOUT,
         /** The agent has not said yet that it has what it was offered. */
         APPLYING,
         /** The agent has it and must stay healthy for a while. */

@@ -18,7 +18,7 @@ final class WaitingTexts {
 
     static Waiting target(Context context, TargetView view, Hold hold) {
         boolean isStarted = view.target().state().status().isRunning();
-        boolean isOpen = hold.until().equals(Verdict.NEVER) || hold.code() == Code.MERGE;
+        boolean isOpen = hold.until().equals(Verdict.NEVER) || hold.code() == Code.MERGE || hold.code() == Code.OTHER_ROLLOUT;
         Optional<Instant> until = isOpen ? Optional.empty() : Optional.of(hold.until());
         return new Waiting(
                 hold.code(),
@@ -41,6 +41,11 @@ final class WaitingTexts {
             case SITE_LIMIT ->
                     "the policy allows %d agents per site to change at once"
                             .formatted(policy.gates().siteLimit().map(SiteLimit::limit).orElse(0));
+            case OTHER_ROLLOUT ->
+                    switch (context.kind()) {
+                        case CONFIG -> "the fleet's version rollout is changing the agent";
+                        case VERSION -> "the fleet's configuration rollout is changing the agent";
+                    };
             case APPLYING ->
                     switch (context.kind()) {
                         case CONFIG -> "the agent has not confirmed the offer yet";
@@ -78,6 +83,7 @@ final class WaitingTexts {
                             ? "it connects, or the target fails"
                             : "it connects, or the target is skipped";
             case CONCURRENCY, SITE_LIMIT -> "an agent in progress finishes";
+            case OTHER_ROLLOUT -> "the agent finishes in that rollout";
             case APPLYING -> "it confirms, or the target fails";
             case HEALTH_WAIT, RUNNING_PROOF -> "the agent passes or fails the health wait";
             case ARTIFACT, EXECUTOR -> "the executor starts the update";

@@ -113,6 +113,10 @@ public final class FleetInDatabase implements AutoCloseable {
     }
 
     private final class Calls implements Outside {
+        /** A test that plays the executor calls {@link RolloutRunner#due} when it chooses. */
+        @Override
+        public void start(Effect.StartUpdates updates) {}
+
         @Override
         public void tell(Effect.Notify notice) {
             notices.add(notice.type());

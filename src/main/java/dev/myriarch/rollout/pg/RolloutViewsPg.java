@@ -236,7 +236,10 @@ public final class RolloutViewsPg implements RolloutViews {
                     case CONFIG -> Optional.empty();
                     case VERSION -> UpdaterViewRow.read(row);
                 };
-        return new TargetView(RolloutRows.target(row), AgentViewRow.read(row, updater));
+        return new TargetView(
+                RolloutRows.target(row),
+                AgentViewRow.read(row, updater),
+                row.bool("busy_elsewhere"));
     }
 
     @Override

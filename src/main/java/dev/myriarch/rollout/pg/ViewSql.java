@@ -15,6 +15,24 @@ final class ViewSql {
               ORDER BY online DESC, connected_at DESC NULLS LAST, id LIMIT 1) u ON true
             """;
 
+    /**
+     * Whether the fleet's rollout of the given kind is changing the agent. Only what ends by itself
+     * counts: not a failed rollout, whose targets nobody watches, an open merge request, or an
+     * update by hand.
+     */
+    private static final String BUSY_ELSEWHERE =
+            """
+            , t.status IN ('pending', 'waiting_window') AND (
+              SELECT (SELECT o.status IN ('in_progress', 'verifying')
+                  OR r.status = 'running' AND o.status = 'pending' AND o.reason <> 'merge'
+                    AND o.observations ->> 'asked' IS NOT NULL
+                FROM rollout_targets o WHERE o.rollout_id = r.id AND o.agent_id = t.agent_id)
+              FROM rollouts r WHERE r.fleet = a.fleet_name AND r.kind = '%s'
+                AND r.status IN ('running', 'waiting_approval', 'paused', 'rolling_back')
+                AND r.annotations ->> 'executor' IS DISTINCT FROM 'manual'
+              ) IS TRUE AS busy_elsewhere
+            """;
+
     private static final String OF_ROLLOUT =
             """
              FROM (SELECT * FROM rollout_targets WHERE rollout_id = ?) t
@@ -45,8 +63,14 @@ final class ViewSql {
 
     private static String select(RolloutKind kind, String from) {
         return switch (kind) {
-            case CONFIG -> COLUMNS + from;
-            case VERSION -> COLUMNS + ", " + UpdaterViewRow.COLUMNS + from + UPDATER;
+            case CONFIG -> COLUMNS + BUSY_ELSEWHERE.formatted("version") + from;
+            case VERSION ->
+                    COLUMNS
+                            + BUSY_ELSEWHERE.formatted("config")
+                            + ", "
+                            + UpdaterViewRow.COLUMNS
+                            + from
+                            + UPDATER;
         };
     }
 

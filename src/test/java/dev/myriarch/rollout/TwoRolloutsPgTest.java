@@ -1,0 +1,174 @@
+package dev.myriarch.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.agent.pg.AgentPopulation;
+import dev.myriarch.base.Value;
+import dev.myriarch.db.Jdbc;
+import dev.myriarch.rollout.EngineEvent.Answer;
+import dev.myriarch.rollout.pg.RolloutViewsPg;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * An agent takes a configuration and a version one after the other. The test plays the executor.
+ */
+final class TwoRolloutsPgTest {
+    private final FleetInDatabase fleet =
+            new FleetInDatabase("healthWait: 1m\nofflineGracePeriod: 10s");
+    private final RolloutRunner runner = fleet.replica();
+    private final RolloutViewsPg views = new RolloutViewsPg(fleet.database());
+    private final RolloutId version = runner.nextId();
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void anUpdateWaitsUntilTheHealthWaitOfTheConfigurationIsOver() {
+        planBoth(3, "webhook");
+        runner.tick();
+        assertThat(ask(3)).isEmpty();
+        FleetInDatabase.letApply(fleet.database(), 2);
+        runner.tick();
+        assertThat(ask(3)).isEmpty();
+        assertThat(givingWay(version)).hasSize(3);
+
+        after(60);
+        assertThat(config().counts().of(TargetStatus.SUCCEEDED)).isEqualTo(2);
+        assertThat(ask(3)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, Ticks.PART + 1})
+    void aConfigurationWaitsFromTheCallOfTheExecutorToTheEndOfTheUpdate(int agents) {
+        List<Effect.Update> updates = updateTwoFirst(agents, "webhook");
+        assertThat(config().counts().inProgress()).isEqualTo(agents - 2);
+        Rollout before = config();
+        after(1);
+        assertThat(config()).as("waiting writes nothing").isEqualTo(before);
+
+        answer(updates, new Answer.Started(""));
+        report("online = false");
+        after(20);
+        assertThat(givingWay(config().id()))
+                .as("not skipped while they restart")
+                .hasSize(2)
+                .allMatch(waiting -> waiting.until().isEmpty());
+
+        report("online = true, version = '0.163.0'");
+        runner.tick();
+        after(59);
+        assertThat(config().counts().inProgress()).isEqualTo(agents - 2);
+        after(1);
+        after(10);
+        assertThat(config().counts().inProgress()).isEqualTo(agents);
+    }
+
+    @Test
+    void aConfigurationDoesNotWaitForAMerge() {
+        answer(
+                updateTwoFirst(3, "gitops-pr"),
+                new Answer.Merging("open", FleetInDatabase.NOW.plusSeconds(30)));
+        after(10);
+        assertThat(config().counts().inProgress()).isEqualTo(3);
+    }
+
+    @Test
+    void aConfigurationDoesNotWaitForAnUpdateByHand() {
+        assertThat(updateTwoFirst(3, "manual")).hasSize(2);
+        assertThat(config().counts().inProgress()).isEqualTo(3);
+    }
+
+    private void planBoth(int agents, String executor) {
+        planVersion(agents, executor);
+        runner.plan();
+    }
+
+    private List<Effect.Update> updateTwoFirst(int agents, String executor) {
+        planVersion(agents, executor);
+        runner.tick();
+        List<Effect.Update> updates = ask(2);
+        runner.plan();
+        runner.tick();
+        return updates;
+    }
+
+    private void planVersion(int agents, String executor) {
+        fleet.activate("r1", "extensions: {}\n");
+        AgentPopulation.fill(fleet.database(), agents);
+        FleetInDatabase.letAllLack(fleet.database());
+        report("version = '0.162.0'");
+        PolicySnapshot policy = Policies.plain(RolloutKind.VERSION).policy();
+        FleetView.Goal goal =
+                new FleetView.Goal(
+                        "",
+                        "0.163.0",
+                        RolloutOrigin.GITOPS,
+                        RolloutRunner.GITOPS,
+                        "",
+                        policy,
+                        new Value.Mapping(Map.of(VersionNotes.EXECUTOR, Value.of(executor))));
+        FleetView view =
+                new FleetView(
+                        "f",
+                        RolloutKind.VERSION,
+                        Optional.of(goal),
+                        views.withOpenConfigs("f", policy, Optional.empty()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        version);
+        assertThat(
+                        runner.write(
+                                RolloutPlanner.plan(view, FleetInDatabase.NOW),
+                                RolloutRunner.GITOPS))
+                .isTrue();
+    }
+
+    private List<Effect.Update> ask(int agents) {
+        return runner.due(
+                version,
+                0,
+                fleet.rollouts().targets(version).stream()
+                        .limit(agents)
+                        .map(target -> ExecutorSteps.next(target, false))
+                        .toList());
+    }
+
+    private void answer(List<Effect.Update> updates, Answer answer) {
+        runner.answered(
+                version,
+                new EngineEvent.ExecutorAnswered(
+                        fleet.clock().instant(),
+                        updates.stream().collect(Collectors.toMap(each -> each, _ -> answer))));
+    }
+
+    private void report(String columns) {
+        fleet.database().update("UPDATE agents SET " + columns, Jdbc.Binder.NONE);
+    }
+
+    private void after(int seconds) {
+        fleet.clock().advance(Duration.ofSeconds(seconds));
+        runner.tick();
+    }
+
+    private Rollout config() {
+        return fleet.rollouts().findLive("f", RolloutKind.CONFIG).orElseThrow();
+    }
+
+    private List<Waiting> givingWay(RolloutId id) {
+        RolloutView view =
+                views.shown(id, RolloutView.Surroundings.calm(Duration.ZERO)).orElseThrow();
+        return RolloutWaiting.of(view, fleet.clock().instant()).targets().values().stream()
+                .filter(waiting -> waiting.code() == Waiting.Code.OTHER_ROLLOUT)
+                .toList();
+    }
+}
