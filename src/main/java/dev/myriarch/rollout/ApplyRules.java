@@ -1,5 +1,6 @@
 package dev.myriarch.rollout;
 
+import dev.myriarch.agent.PackageReport;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.base.GoDuration;
 import dev.myriarch.rollout.Observations.Before;
@@ -151,7 +152,28 @@ final class ApplyRules {
                             "the collector did not report %s within %s; it reports %s"
                                     .formatted(to, timeout, shown(agent.running().version()));
                 };
-        return agent.link().online() ? text : text + "; it is not connected";
+        return text
+                + (agent.link().online() ? updaterDisagrees(agent, to) : "; it is not connected");
+    }
+
+    /**
+     * An addition to a message, if the updater says that it has installed a version that its
+     * connected collector does not run. Empty otherwise.
+     */
+    static String updaterDisagrees(AgentView agent, String version) {
+        boolean isInstalled =
+                agent.updater()
+                        .flatMap(UpdaterView::collector)
+                        .map(UpdaterView.Installation::state)
+                        .filter(state -> state.status() == PackageReport.Status.INSTALLED)
+                        .filter(state -> Facts.isSameVersion(state.version(), version))
+                        .isPresent();
+        if (!isInstalled || !agent.link().online()) {
+            return "";
+        }
+        return ("; the updater reports %s as installed and will not install it again, but the"
+                        + " collector reports %s: check which binary the supervisor starts")
+                .formatted(version, shown(agent.running().version()));
     }
 
     private static String shown(String version) {

@@ -61,7 +61,7 @@ final class ReturnRules {
                 context,
                 target,
                 TargetReason.APPLY_TIMEOUT.text(),
-                "the agent did not roll back in time");
+                "the agent did not roll back in time" + ApplyRules.updaterDisagrees(agent, from));
     }
 
     /** Both errors matter: why it had to go back, and why it could not. */

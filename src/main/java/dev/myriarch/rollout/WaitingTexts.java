@@ -18,7 +18,10 @@ final class WaitingTexts {
 
     static Waiting target(Context context, TargetView view, Hold hold) {
         boolean isStarted = view.target().state().status().isRunning();
-        boolean isOpen = hold.until().equals(Verdict.NEVER) || hold.code() == Code.MERGE || hold.code() == Code.OTHER_ROLLOUT;
+        boolean isOpen =
+                hold.until().equals(Verdict.NEVER)
+                        || hold.code() == Code.MERGE
+                        || hold.code() == Code.OTHER_ROLLOUT;
         Optional<Instant> until = isOpen ? Optional.empty() : Optional.of(hold.until());
         return new Waiting(
                 hold.code(),
@@ -49,7 +52,9 @@ final class WaitingTexts {
             case APPLYING ->
                     switch (context.kind()) {
                         case CONFIG -> "the agent has not confirmed the offer yet";
-                        case VERSION -> "the agent has not reported the new version yet";
+                        case VERSION ->
+                                "the agent has not reported the new version yet"
+                                        + updaterDisagrees(view);
                     };
             case HEALTH_WAIT -> "the agent has to stay healthy for a while";
             case RUNNING_PROOF -> "the agent is not running the offered configuration yet";
@@ -67,6 +72,12 @@ final class WaitingTexts {
             case LEADER -> "there is no leader";
             case READ_ONLY -> "an administrator has stopped all changes";
         };
+    }
+
+    private static String updaterDisagrees(TargetView view) {
+        RolloutTarget target = view.target();
+        String wanted = ReturnRules.isReturning(target) ? target.refs().from() : target.refs().to();
+        return view.agent().map(agent -> ApplyRules.updaterDisagrees(agent, wanted)).orElse("");
     }
 
     private static String reason(TargetView view, String otherwise) {

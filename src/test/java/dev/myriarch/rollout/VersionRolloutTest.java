@@ -258,6 +258,37 @@ class VersionRolloutTest {
         assertThat(lab.target(0).state().message()).endsWith(": no space left on device");
     }
 
+    @Test
+    void anUpdaterThatHasAVersionWhichItsCollectorDoesNotRunIsNamed() {
+        lab.agent(0, agent -> agent.with(installed("v" + NEW)));
+        lab.agent(1, agent -> agent.with(installed(OLD)));
+        started();
+        String why =
+                "the updater reports 0.163.0 as installed and will not install it again,"
+                        + " but the collector reports 0.162.0";
+        assertThat(RolloutWaiting.of(lab.view(RolloutLab.TICK), lab.now).targets().values())
+                .hasSize(2)
+                .filteredOn(waiting -> waiting.text().contains(why))
+                .hasSize(1);
+
+        lab.after(Duration.ofMinutes(30));
+        assertThat(lab.target(0).state().message()).contains(why);
+        assertThat(lab.target(1).state().message()).endsWith("it reports " + OLD);
+    }
+
+    private static UpdaterView installed(String version) {
+        return reporting(
+                new PackageReport.State(
+                        version,
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        PackageReport.Status.INSTALLED,
+                        "",
+                        OptionalInt.empty()),
+                RolloutLab.START.minusSeconds(60));
+    }
+
     private static UpdaterView failed(Instant at) {
         PackageReport.State state =
                 new PackageReport.State(
@@ -268,6 +299,10 @@ class VersionRolloutTest {
                         PackageReport.Status.INSTALL_FAILED,
                         "no space left on device",
                         OptionalInt.empty());
+        return reporting(state, at);
+    }
+
+    private static UpdaterView reporting(PackageReport.State state, Instant at) {
         return new UpdaterView(
                 new AgentId(new UUID(8, 0)),
                 true,
