@@ -29,6 +29,13 @@ class RolloutSimulationTest {
     }
 
     @Test
+    void aRefusalBeforeTheTurnOfAnAgentIsStillItsOwn() {
+        assertThat(Simulation.run(16608, 40, Mind.REAL, false).broken()).isEmpty();
+        assertThat(Simulation.run(50527, 39, Mind.REAL, false).broken()).isEmpty();
+        assertThat(Simulation.run(60746, 36, Mind.REAL, false).broken()).isEmpty();
+    }
+
+    @Test
     void twoLeadersDoNotKeepEachOtherAwake() {
         assertThat(Simulation.run(7475, 39, Mind.REAL, false).broken()).isEmpty();
     }

@@ -206,10 +206,17 @@ final class TargetRules {
         Host host = world.host(target.agent());
         Instant since =
                 from.state().startedAt().or(target.state()::startedAt).orElse(at).minus(BLINK);
+        // A host can get the configuration outside the rollout, and refuse it long before its turn.
+        boolean hasRefused =
+                target.state().startedAt().isEmpty()
+                        && target.state().reason().equals(TargetReason.CONFIG_FAILED.text())
+                        && host.refused().contains(new ConfigHash(target.refs().to()));
         unless(
-                host.hasTroubleSince(since)
+                hasRefused
+                        || host.hasTroubleSince(since)
                         || host.suffersFrom(new ConfigHash(target.refs().to()))
-                        || host.suffersFrom(new ConfigHash(target.refs().from())),
+                        || (!target.refs().from().isEmpty()
+                                && host.suffersFrom(new ConfigHash(target.refs().from()))),
                 "a target fails through no fault of its agent: %s",
                 target.state());
         unless(
