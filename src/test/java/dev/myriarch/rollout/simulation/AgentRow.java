@@ -59,7 +59,9 @@ record AgentRow(TestAgent agent, int offer) {
                         .filter(known -> known.hash().equals(Optional.of(hash)))
                         .isPresent();
         if (isRefusal) {
-            return with(agent.refuses("unknown exporter", at));
+            // As in ConfigDecider, a repeated report keeps the time of the first.
+            Instant first = isKnown ? view().running().config().orElseThrow().at() : at;
+            return with(agent.refuses("unknown exporter", first));
         }
         return isKnown ? this : with(agent.reports(hash, status, "", at));
     }

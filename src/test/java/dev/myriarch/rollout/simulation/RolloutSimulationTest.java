@@ -33,6 +33,19 @@ class RolloutSimulationTest {
         assertThat(Simulation.run(16608, 40, Mind.REAL, false).broken()).isEmpty();
         assertThat(Simulation.run(50527, 39, Mind.REAL, false).broken()).isEmpty();
         assertThat(Simulation.run(60746, 36, Mind.REAL, false).broken()).isEmpty();
+        assertThat(Simulation.run(87045, 38, Mind.REAL, false).broken()).isEmpty();
+    }
+
+    @Test
+    void aRefusalThatIsRepeatedDoesNotUseUpARetry() {
+        assertThat(Simulation.run(87419, 26, Mind.REAL, false).broken()).isEmpty();
+        assertThat(Simulation.run(88052, 31, Mind.REAL, false).broken()).isEmpty();
+    }
+
+    @Test
+    void anAgentMayBeDeletedWhileItsSuccessIsWritten() {
+        assertThat(Simulation.run(72935, 40, Mind.REAL, false).broken()).isEmpty();
+        assertThat(Simulation.run(77882, 29, Mind.REAL, false).broken()).isEmpty();
     }
 
     @Test

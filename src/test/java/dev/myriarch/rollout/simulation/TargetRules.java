@@ -175,6 +175,9 @@ final class TargetRules {
                 !since.plus(policy.timing().healthWait()).isAfter(at),
                 "a target succeeds after %s",
                 Duration.between(since, at));
+        if (isJustDeleted(target)) {
+            return;
+        }
         AgentView agent = world.store().agent(target.agent()).orElseThrow().view();
         boolean isWell =
                 agent.running()
@@ -203,6 +206,9 @@ final class TargetRules {
 
     /** Only an agent can fail a target: neither a replica that ends nor a leader that is late. */
     private void checkFailure(RolloutTarget from, RolloutTarget target) {
+        if (isJustDeleted(target)) {
+            return;
+        }
         Host host = world.host(target.agent());
         Instant since =
                 from.state().startedAt().or(target.state()::startedAt).orElse(at).minus(BLINK);
@@ -223,6 +229,11 @@ final class TargetRules {
                 !world.rules().wasIllAnyway(after.rollout().id(), target),
                 "a change is blamed for an agent that was unhealthy before: %s",
                 target.state());
+    }
+
+    /** Between the reading and the writing of the decision, which could not know of it. */
+    private boolean isJustDeleted(RolloutTarget target) {
+        return world.wasRemovedAfter(target.agent(), at.minus(BLINK));
     }
 
     private void checkSkipped(RolloutTarget target) {

@@ -47,6 +47,7 @@ final class World {
     private final Rules rules = new Rules(this);
     private final Telemetry telemetry;
     private final Map<AgentId, Host> hosts = new LinkedHashMap<>();
+    private final Map<AgentId, Instant> removals = new LinkedHashMap<>();
     private final List<Replica> replicas = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final boolean isTold;
@@ -178,7 +179,12 @@ final class World {
         host.connect();
     }
 
+    boolean wasRemovedAfter(AgentId id, Instant time) {
+        return removals.getOrDefault(id, Instant.MIN).isAfter(time);
+    }
+
     void removeAgent(AgentId id) {
+        removals.put(id, now());
         store.remove(id);
         hosts.remove(id);
         stir();
