@@ -59,6 +59,6 @@ describe('artifacts', () => {
     fireEvent.click(
       screen.getByRole('button', { name: 'Delete otelcol-contrib 0.162.0 for linux/amd64' }),
     );
-    await screen.findByText(/an updater is offered/);
+    await screen.findByText(/is being offered to an updater/);
   });
 });
