@@ -134,7 +134,7 @@ class RolloutScenarioTest {
                 .containsExactlyInAnyOrder("failed", "pending");
         Value canary = rollouts().targetList(paused).getFirst();
         assertThat(ApiClient.text(canary, "reason")).isEqualTo("config_failed");
-        assertThat(ApiClient.text(canary, "lastError")).contains("refused");
+        assertThat(ApiClient.text(canary, "lastError")).contains("rejected");
         assertThat(fleet.awaitRunning("timeout: 1s", 1)).isEqualTo(rollouts().hosts(paused, 1));
 
         fleet.commit("timeout: 2s");

@@ -3,6 +3,7 @@ package dev.myriarch.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.json.Json;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
@@ -192,12 +193,18 @@ class SupervisorScenarioTest {
 
         start(setup("golden").withFolder(copyOf("golden")));
 
-        Await.until(
-                "two agents, both in sync",
+        Await.present(
+                () ->
+                        "two agents, both in sync: "
+                                + agents("golden").stream().map(Json::write).toList(),
                 SOON,
                 () ->
-                        agents("golden").stream().filter(SupervisorScenarioTest::settled).count()
-                                == 2);
+                        Optional.of(agents("golden"))
+                                .filter(twins ->
+                                        twins.stream()
+                                                        .filter(SupervisorScenarioTest::settled)
+                                                        .count()
+                                                == 2));
     }
 
     @Test

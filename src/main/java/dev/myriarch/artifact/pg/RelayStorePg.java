@@ -22,8 +22,9 @@ public final class RelayStorePg implements RelayStore {
     private static final int MOST = 10_000;
 
     /**
-     * In the words of the index {@code agents_relays}. No crowd of claims pushes an appointed one
-     * out of the list, and a second one of a site does not take the place of the first.
+     * The ids come from the index {@code agents_relays} alone: the planner takes every updater for
+     * a relay, and would read the whole table. No crowd of claims pushes an appointed one out of
+     * the list, and a second one of a site does not take the place of the first.
      */
     private static final String ALL =
             """
@@ -31,7 +32,8 @@ public final class RelayStorePg implements RelayStore {
               non_identifying ->> '%s' AS url, non_identifying ->> '%s' AS certificate,
               health -> 'components' -> '%s' ->> 'components' AS relayed,
               (token_labels ->> '%s' IN ('*', non_identifying ->> 'site.id')) IS TRUE AS appointed
-            FROM agents WHERE kind = 'updater' AND non_identifying ->> '%1$s' <> ''
+            FROM agents WHERE id = ANY (ARRAY(
+              SELECT id FROM agents WHERE kind = 'updater' AND non_identifying ->> '%1$s' <> '' ORDER BY id))
             ORDER BY appointed DESC, created_at, id LIMIT ?
             """
                     .formatted(
