@@ -113,8 +113,14 @@ final class Presence {
         events.add(
                 event,
                 written -> {
-                    writer.connected(session, written, now);
-                    return true;
+                    // A third connection can overtake one that waits for the first. If the
+                    // overtaken one took the row after it, nothing that the agent reports would be
+                    // stored.
+                    boolean isCurrent = sessions.isCurrent(session);
+                    if (isCurrent) {
+                        writer.connected(session, written, now);
+                    }
+                    return isCurrent;
                 });
         publish(List.of(session.id()));
     }

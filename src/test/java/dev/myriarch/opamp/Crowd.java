@@ -157,7 +157,9 @@ final class Crowd implements AutoCloseable {
 
                         @Override
                         public void close(int code, String reason) {
-                            throw new AssertionError("closed: " + reason);
+                            if (!reason.contains("took over")) {
+                                throw new AssertionError("closed: " + reason);
+                            }
                         }
                     };
             return new Conversation(

@@ -308,4 +308,27 @@ final class StatementsPgTest {
                 .proof()
                 .map(ConfigProof::result);
     }
+
+    @Test
+    void aConnectionThatWasOvertakenDoesNotTakeTheRow() throws Exception {
+        crowd.activate("r1", "");
+        Crowd.Member first = crowd.member(1);
+        AgentRemoteConfig offer = first.introduce().getRemoteConfig();
+        Crowd.Member third = crowd.member(1);
+        AgentSession busy = crowd.session(first.id);
+        Future<?> second;
+        busy.turn.lock();
+        try {
+            second = threads.submit(crowd.member(1)::introduce);
+            Await.until("the second waits for the first", LONG, busy.turn::hasQueuedThreads);
+            third.introduce();
+        } finally {
+            busy.turn.unlock();
+        }
+        Await.until("the second has given up", LONG, second::isDone);
+
+        third.applied(offer);
+
+        assertThat(crowd.reads.find(first.id).orElseThrow().reported().remoteConfig()).isPresent();
+    }
 }
