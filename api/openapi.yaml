@@ -4240,9 +4240,9 @@ components:
         code:
           type: string
           enum:
-            [approval, window, freeze, offline, concurrency, site_limit, applying, health_wait,
+            [approval, window, freeze, offline, concurrency, site_limit, other_rollout, applying, health_wait,
              running_proof, reconnect, artifact, executor, merge, updater_offline, no_updater, wave,
-             check, operator, outdated, leader, read_only, other_rollout]
+             check, operator, outdated, leader, read_only]
         text: {type: string, description: One human-readable sentence}
         since: {type: string, format: date-time}
         until:

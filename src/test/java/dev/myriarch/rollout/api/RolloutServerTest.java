@@ -335,7 +335,7 @@ final class RolloutServerTest {
     @Test
     void theContractKnowsEveryReasonToWait() {
         assertThat(WaitingDto.CODE_VALUES)
-                .containsExactlyInAnyOrderElementsOf(
+                .containsExactlyElementsOf(
                         Arrays.stream(Waiting.Code.values()).map(Waiting.Code::text).toList());
     }
 }
