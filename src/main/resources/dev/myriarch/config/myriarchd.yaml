@@ -182,7 +182,7 @@ releases:
   releasesRepo: open-telemetry/opentelemetry-collector-releases  # owner/name with the binaries
   coreRepo: open-telemetry/opentelemetry-collector  # owner/name with the core changelog
   contribRepo: open-telemetry/opentelemetry-collector-contrib  # owner/name with the contrib changelog
-  distributions: [otelcol-contrib, opampsupervisor]  # branch to track
+  distributions: [otelcol-contrib, opampsupervisor]  # distributions to track
   tokenFile: ""                     # GitHub token, for a higher rate limit
   pollInterval: 1h                  # how often to check
   includePrereleases: false         # true: release candidates too
