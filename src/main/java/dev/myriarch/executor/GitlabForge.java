@@ -130,9 +130,7 @@ final class GitlabForge implements Forge {
         body.put("description", Value.of(proposal.text()));
         body.put("remove_source_branch", Value.of(true));
         if (!proposal.labels().isEmpty()) {
-            body.put(
-                    "labels",
-                    new Value.Sequence(proposal.labels().stream().<Value>map(Value::of).toList()));
+            body.put("labels", Value.ofTexts(proposal.labels()));
         }
         List<Value> reviewers =
                 proposal.reviewers().stream().flatMap(name -> person(name).stream()).toList();

@@ -10,7 +10,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Optional;
 import java.util.Set;
@@ -71,11 +70,7 @@ public final class FolderLock implements AutoCloseable {
     /** Any user who can read the file can take a shared lock on it, and keep the owner out. */
     private static FileChannel open(Path file, Set<OpenOption> options) throws IOException {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? FileChannel.open(
-                        file,
-                        options,
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")))
+                ? FileChannel.open(file, options, Trees.PRIVATE)
                 : FileChannel.open(file, options);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Folders with what is in them, and private files. */
 public final class Trees {
-    private static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
+    static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     private Trees() {}

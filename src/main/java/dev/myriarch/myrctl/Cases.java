@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.gitops.Issue;
 import dev.myriarch.gitops.RepositoryObject;
 import dev.myriarch.gitops.SampleAgent;
@@ -63,7 +64,7 @@ final class Cases {
 
     private Report.Outcome outcome(String name, List<Issue> issues) {
         if (issues.stream().anyMatch(this::fails)) {
-            return new Report.Outcome.Failed(Report.count(issues.size(), "issue"), text(issues));
+            return new Report.Outcome.Failed(Plural.of(issues.size(), "issue"), text(issues));
         }
         return samples.contains(name) && result.snapshot().isEmpty()
                 ? new Report.Outcome.Skipped("the repository has errors; see the other cases")

@@ -1,12 +1,12 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.myrctl.remote.Fields;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.Server;
 import dev.myriarch.myrctl.remote.Server.Parameter;
-import dev.myriarch.myrctl.report.Report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +151,7 @@ final class RolloutWatch {
                                 wave,
                                 Fields.number(
                                         rollout, isBack ? "counts.rolledBack" : "counts.succeeded"),
-                                Report.count(Fields.number(rollout, "counts.total"), "agent"),
+                                Plural.of(Fields.number(rollout, "counts.total"), "agent"),
                                 isBack ? "rolled back" : "done",
                                 Fields.number(rollout, "counts.failed"),
                                 skipped == 0 ? "" : ", " + skipped + " skipped",

@@ -1,5 +1,6 @@
 package dev.myriarch.rollout;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.rollout.FleetView.Candidate;
@@ -147,12 +148,11 @@ final class PlanDraft {
                 new Effect.Notify(
                         view.nextId(),
                         "rollout.started",
-                        "fleet %s will get %s (%d %s)"
+                        "fleet %s will get %s (%s)"
                                 .formatted(
                                         view.fleet(),
                                         words(goal.to()),
-                                        lacking.size(),
-                                        lacking.size() == 1 ? "agent" : "agents")));
+                                        Plural.of(lacking.size(), "agent"))));
         reason = lacking.size() + " agents lack " + goal.to();
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.rollout;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.gitops.RolloutPolicy.Wave;
 import java.util.Optional;
 
@@ -70,12 +71,9 @@ final class WaveSteps {
             draft.set(draft.currentWave(), WaveStatus.WAITING_APPROVAL);
             draft.notify(
                     "rollout.waiting_approval",
-                    "wave %s with %d %s needs approval%s"
+                    "wave %s with %s needs approval%s"
                             .formatted(
-                                    wave.name(),
-                                    wave.open(),
-                                    wave.open() == 1 ? "agent" : "agents",
-                                    because(draft)));
+                                    wave.name(), Plural.of(wave.open(), "agent"), because(draft)));
             return true;
         }
         draft.set(draft.currentWave(), WaveStatus.RUNNING);

@@ -69,14 +69,7 @@ public final class AgentCountsPg {
      * The condition of a query that the counts {@link #know}; it fits {@code agent_listing} too.
      */
     static AgentFilter filter(AgentQuery query) {
-        AgentFilter seen = AgentFilter.apartFromDimensions(query);
-        AgentFilter kinds = AgentFilter.ofDimensions(query);
-        return new AgentFilter(
-                seen.sql() + " AND " + kinds.sql(),
-                parameters -> {
-                    seen.binder().bind(parameters);
-                    kinds.binder().bind(parameters);
-                });
+        return AgentFilter.apartFromDimensions(query).and(AgentFilter.ofDimensions(query));
     }
 
     /** How many agents match. */

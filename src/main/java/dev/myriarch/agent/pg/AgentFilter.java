@@ -106,13 +106,21 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
 
     /** The same, only for agents that follow {@code position} in the order of host names. */
     AgentFilter after(ListPosition position) {
+        return and(
+                new AgentFilter(
+                        "(lower(listing.host_name), listing.agent_id) > (lower(?), ?)",
+                        parameters ->
+                                parameters
+                                        .text(StoredText.column(position.hostName()))
+                                        .uuid(position.id().uuid())));
+    }
+
+    AgentFilter and(AgentFilter other) {
         return new AgentFilter(
-                sql + " AND (lower(listing.host_name), listing.agent_id) > (lower(?), ?)",
+                sql + " AND " + other.sql,
                 parameters -> {
                     binder.bind(parameters);
-                    parameters
-                            .text(StoredText.column(position.hostName()))
-                            .uuid(position.id().uuid());
+                    other.binder.bind(parameters);
                 });
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.report;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.gitops.Issue;
 import java.util.List;
 
@@ -28,8 +29,8 @@ final class GithubReport {
                     "::notice title=myrctl::%d more (%s, %s); the text output shows all\n"
                             .formatted(
                                     more,
-                                    Report.count(left(errors), "error"),
-                                    Report.count(left(warnings), "warning")));
+                                    Plural.of(left(errors), "error"),
+                                    Plural.of(left(warnings), "warning")));
         }
         out.append(
                 "%s is %s: %s\n"

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.report;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.gitops.Issue;
 
 /**
@@ -35,7 +36,7 @@ final class MarkdownReport {
             String row = row(report, issue);
             if (out.length() + row.length() > Markdown.COMMENT_LIMIT) {
                 int more = report.issues().size() - written;
-                out.append("\n… and %s.\n".formatted(Report.count(more, "more issue")));
+                out.append("\n… and %s.\n".formatted(Plural.of(more, "more issue")));
                 return;
             }
             out.append(row);

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.report;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.gitops.Issue;
 import java.util.List;
 import java.util.Objects;
@@ -63,12 +64,7 @@ public record Report(Source source, boolean strict, List<Issue> issues, List<Cas
 
     /** {@code 2 errors, 1 warning}. */
     public String counts() {
-        return count(errors(), "error") + ", " + count(warnings(), "warning");
-    }
-
-    /** {@code 1 error}, {@code 2 errors}. */
-    public static String count(long number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
+        return Plural.of(errors(), "error") + ", " + Plural.of(warnings(), "warning");
     }
 
     /** Without what could break a line or command a terminal; names of files may hold anything. */

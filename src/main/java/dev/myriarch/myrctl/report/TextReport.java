@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.report;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.gitops.Issue;
 
 /** A line for each issue, as compilers write them, then the sum. */
@@ -20,8 +21,8 @@ final class TextReport {
                     "%s is valid: %s, %s\n"
                             .formatted(
                                     folder,
-                                    Report.count(others, "object"),
-                                    Report.count(samples, "sample agent")));
+                                    Plural.of(others, "object"),
+                                    Plural.of(samples, "sample agent")));
         } else {
             out.append(
                     "%s is %s: %s%s\n"

@@ -3,6 +3,7 @@ package dev.myriarch.rollout.pg;
 import dev.myriarch.audit.AuditAction;
 import dev.myriarch.audit.AuditEvent;
 import dev.myriarch.audit.AuditLog;
+import dev.myriarch.base.Plural;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Database;
 import dev.myriarch.db.DatabaseException;
@@ -228,7 +229,7 @@ public final class DecisionStorePg implements DecisionStore {
                 Optional.empty(),
                 Optional.empty(),
                 actor,
-                "created for %d %s".formatted(targets, targets == 1 ? "agent" : "agents"),
+                "created for " + Plural.of(targets, "agent"),
                 Value.emptyMapping());
     }
 
