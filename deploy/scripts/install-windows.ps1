@@ -526,7 +526,7 @@ function Copy-Updater {
         $listed++
         $file = Join-Path $Work $line.Substring(66)
         if (-not (Test-Path -LiteralPath $file -PathType Leaf) -or (Get-Hash $file) -ne $line.Substring(0, 64)) {
-            Stop-Install 'checksum_mismatch' "$UpdaterSource does not match $manifest: unpack the archive again"
+            Stop-Install 'checksum_mismatch' "$UpdaterSource does not match ${manifest}: unpack the archive again"
         }
     }
     $files = @(Get-ChildItem -LiteralPath $copy -Recurse -Force | Where-Object { -not $_.PSIsContainer })
