@@ -119,7 +119,7 @@ public interface AgentStore {
     /** Takes the restart that was asked for at that time; true for one caller only. */
     boolean takeRestart(AgentId id, Instant requested);
 
-    /** Takes all restarts that were asked for before that time; returns whose they were. */
+    /** Takes up to 2,000 restarts that were asked for before that time; returns whose they were. */
     List<AgentId> takeOldRestarts(Instant before);
 
     /** Asks for the full state, and takes the mark of a failed configuration away. */

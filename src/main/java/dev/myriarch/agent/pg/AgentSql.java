@@ -186,7 +186,8 @@ final class AgentSql {
     static final String TAKE_OLD_RESTARTS =
             """
             UPDATE agents SET restart_requested_at = NULL
-            WHERE restart_requested_at < ?
+            WHERE id = ANY (ARRAY(
+              SELECT id FROM agents WHERE restart_requested_at < ? LIMIT 2000 FOR NO KEY UPDATE SKIP LOCKED))
             RETURNING id
             """;
 
