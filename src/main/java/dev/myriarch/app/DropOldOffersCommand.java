@@ -32,24 +32,25 @@ final class DropOldOffersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String result = database.use(open -> open.inTransaction(DropOldOffersCommand::drop));
+        String result = database.use(DropOldOffersCommand::drop);
         Objects.requireNonNull(spec).commandLine().getOut().println(result);
         return 0;
     }
 
-    static String drop(Database transaction) {
+    /** Not one transaction, which would lock all agents. After a failure it can be run again. */
+    static String drop(Database open) {
         InstantSource clock = InstantSource.system();
-        if (!new ReadOnlyStorePg(transaction, clock).read().enabled()) {
+        if (!new ReadOnlyStorePg(open, clock).read().enabled()) {
             throw new StartupException(
                     "changes are not stopped; first run: myriarchd stop-changes");
         }
-        OldOffersPg offers = new OldOffersPg(transaction);
+        OldOffersPg offers = new OldOffersPg(open);
         int configs = offers.dropConfigs(clock.instant());
         int packages = offers.dropPackages();
         Value.Mapping details =
                 new Value.Mapping(
                         Map.of("configs", Value.of(configs), "packages", Value.of(packages)));
-        new AuditLogPg(transaction)
+        new AuditLogPg(open)
                 .record(
                         AuditAction.DROP_OLD_OFFERS.event(
                                 clock.instant(), "system", "", true, details));
