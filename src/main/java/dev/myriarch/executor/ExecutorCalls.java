@@ -263,7 +263,7 @@ public final class ExecutorCalls implements Outside, AutoCloseable {
                 rollout.id().uuid(),
                 rollout.state().status() == RolloutStatus.ROLLING_BACK,
                 () ->
-                        rollouts.targets(rollout.id()).stream()
+                        rollouts.outcomes(rollout.id()).stream()
                                 .map(target -> target.state().reason())
                                 .anyMatch(Waiting.Code.MERGE.text()::equals));
     }

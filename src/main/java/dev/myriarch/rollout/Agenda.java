@@ -105,10 +105,7 @@ public final class Agenda {
         this.size = size;
     }
 
-    /**
-     * A small rollout is read at once. So is one of versions, in which updaters and executors have
-     * a say too.
-     */
+    /** A small rollout is read at once. One of versions has a {@link Sweep}. */
     public boolean divides(RolloutView view) {
         Rollout rollout = view.rollout();
         return rollout.change().kind() == RolloutKind.CONFIG && rollout.counts().total() > size;
@@ -149,7 +146,7 @@ public final class Agenda {
             chosen = choose(item -> !item.due().isAfter(now) || takesSlot(slots, item));
         }
         Unseen unseen =
-                new Unseen(dueBesides(chosen, now), items.size() - chosen.size(), lost, bySite);
+                new Unseen(dueBesides(chosen, now), items.size() - chosen.size(), lost, bySite, 0);
         return new Part(List.copyOf(chosen), new EngineEvent.Tick(unseen));
     }
 
@@ -219,13 +216,7 @@ public final class Agenda {
      * @param now not before the time of the write
      */
     public void learn(RolloutView view, Decision decision, Instant now) {
-        Map<AgentId, RolloutTarget> written = new HashMap<>();
-        changes(decision)
-                .forEach(change -> {
-                    if (change instanceof RolloutChange.UpdateTarget(RolloutTarget target)) {
-                        written.put(target.agent(), target);
-                    }
-                });
+        Map<AgentId, RolloutTarget> written = written(decision);
         Context context = new Context(view, now.truncatedTo(ChronoUnit.MICROS));
         Map<TargetStatus, Integer> moves = new EnumMap<>(TargetStatus.class);
         boolean hasClosed = false;
@@ -288,7 +279,18 @@ public final class Agenda {
                 : Verdict.Hold.open(Waiting.Code.WAVE, context.now());
     }
 
-    private static Stream<RolloutChange> changes(Decision decision) {
+    static Map<AgentId, RolloutTarget> written(Decision decision) {
+        Map<AgentId, RolloutTarget> written = new HashMap<>();
+        changes(decision)
+                .forEach(change -> {
+                    if (change instanceof RolloutChange.UpdateTarget(RolloutTarget target)) {
+                        written.put(target.agent(), target);
+                    }
+                });
+        return written;
+    }
+
+    static Stream<RolloutChange> changes(Decision decision) {
         return decision.changes().stream()
                 .flatMap(change ->
                         change instanceof Change.OfRollout of

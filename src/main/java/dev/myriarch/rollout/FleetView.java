@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param candidates collectors of the fleet that may lack something. It is enough to have those
  *     whose desired configuration is not the assigned one, or whose version is not the target
  * @param live the live rollout with its open targets, of a paused one its failed targets too; of
- *     configurations one that is to get something else by now is enough
+ *     configurations one that is to get something else by now is enough, of versions those that an
+ *     executor may be working on
  * @param plannedTarget what {@link Change.RecordPlannedTarget} wrote; empty in the first run of a
  *     leader, because the one before may have written something else
  * @param nextId identity of a rollout that is created now
@@ -63,7 +64,7 @@ public record FleetView(
     }
 
     /**
-     * @param attributes attribute view, for the selectors of waves
+     * @param attributes of its attribute view, at least what the selectors of waves ask for
      * @param latest its newest target in a rollout of this kind
      */
     public record Candidate(

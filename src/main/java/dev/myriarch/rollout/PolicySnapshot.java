@@ -10,9 +10,11 @@ import dev.myriarch.gitops.RolloutPolicy.Wave;
 import dev.myriarch.gitops.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The policy that a rollout keeps for its whole life: the one in Git as it was when the rollout was
@@ -138,6 +140,18 @@ public record PolicySnapshot(
                 OnFailure.PAUSE,
                 new Windows(TIMEZONE_ATTRIBUTE, serverTimezone, List.of()),
                 Gates.DEFAULT);
+    }
+
+    /** The keys that the selectors of the waves look at. */
+    public Set<String> selectedAttributes() {
+        Set<String> keys = new HashSet<>();
+        waves.stream()
+                .flatMap(wave -> wave.selector().stream())
+                .forEach(selector -> {
+                    keys.addAll(selector.matchAttributes().keySet());
+                    selector.matchExpressions().forEach(condition -> keys.add(condition.key()));
+                });
+        return keys;
     }
 
     private static Duration applyTimeout(RolloutKind kind) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 
 /**
  * Loads, decides, writes, and then does what follows. {@link #plan} and {@link #tick} are for the
@@ -120,11 +121,32 @@ public final class RolloutRunner {
                             live,
                             Optional.empty(),
                             nextId());
-            if (write(RolloutPlanner.plan(view, clock.instant()), GITOPS)) {
+            if (inParts(RolloutPlanner.plan(view, clock.instant())).stream()
+                    .allMatch(part -> write(part, GITOPS))) {
                 return;
             }
         }
         throw lost("the rollout of fleet " + fleet);
+    }
+
+    /** Offers to agents that missed their rollout stand alone, and each locks its agent. */
+    private static List<Decision> inParts(Decision plan) {
+        if (!plan.changes().stream().allMatch(Change.OfferConfig.class::isInstance)) {
+            return List.of(plan);
+        }
+        List<Decision> parts = new ArrayList<>();
+        for (List<Change> offers :
+                plan.changes().stream().gather(Gatherers.windowFixed(CHUNK)).toList()) {
+            List<AgentId> agents =
+                    offers.stream().map(each -> ((Change.OfferConfig) each).agent()).toList();
+            parts.add(
+                    new Decision(
+                            offers,
+                            List.of(new Effect.PushConfig(agents)),
+                            plan.wakeAt(),
+                            plan.reason()));
+        }
+        return parts;
     }
 
     private FleetView.Goal goal(Snapshot current, Fleet fleet) {

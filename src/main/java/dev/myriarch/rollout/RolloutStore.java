@@ -48,6 +48,9 @@ public interface RolloutStore {
     /** All targets by wave, host name and agent. */
     List<RolloutTarget> targets(RolloutId id);
 
+    /** The same without their progress, which for a large fleet would not fit in memory. */
+    List<RolloutTarget> outcomes(RolloutId id);
+
     TargetPage targets(RolloutId id, TargetQuery query);
 
     /** The agents of all targets that match, in the order of the query, regardless of its page. */
@@ -58,7 +61,8 @@ public interface RolloutStore {
 
     /**
      * The newest target of each of these agents in a rollout of this fleet and kind; none where it
-     * has none. Other fleets that an agent was in meanwhile do not count.
+     * has none. Other fleets that an agent was in meanwhile do not count. Their progress is left
+     * out.
      */
     Map<AgentId, LatestTarget> latestTargets(
             String fleet, RolloutKind kind, Collection<AgentId> agents);

@@ -30,6 +30,12 @@ public interface RolloutViews {
     /** Which targets those are, in the order in which they may start. */
     SequencedMap<AgentId, TargetStatus> statuses(Rollout rollout);
 
+    /** The same without the queue: waiting targets that no executor was asked for. */
+    SequencedMap<AgentId, TargetStatus> outsideQueue(Rollout rollout);
+
+    /** The agents of the targets that are {@link Rollout#unsettled}, in all waves. */
+    List<AgentId> unsettled(Rollout rollout);
+
     /**
      * What the page of a rollout needs: the view of a tick, or of a large rollout a few hundred
      * targets that stand for the others.
@@ -38,7 +44,8 @@ public interface RolloutViews {
 
     /**
      * The live rollout of a fleet with the targets that the planner looks at: of configurations one
-     * that is to get something else by now, if there is one, of versions all that are open.
+     * that is to get something else by now, if there is one, of versions those that an executor may
+     * be working on, without their agents.
      */
     Optional<RolloutView> live(String fleet, RolloutKind kind, RolloutView.Surroundings around);
 
@@ -82,7 +89,8 @@ public interface RolloutViews {
     Set<String> fleetsWithOpenConfigs();
 
     /**
-     * The agents of a fleet that are not offered what the active revision renders for them.
+     * The agents of a fleet that are not offered what the active revision renders for them, except
+     * where the rollout of just that was stopped.
      *
      * @param policy names the attributes that the views need
      * @param covering a rollout whose targets are left out
@@ -101,7 +109,8 @@ public interface RolloutViews {
     Set<String> fleetsWithOpenVersions();
 
     /** The collectors of a fleet that report another version than their target. */
-    List<FleetView.Candidate> withOpenVersions(String fleet, PolicySnapshot policy);
+    List<FleetView.Candidate> withOpenVersions(
+            String fleet, PolicySnapshot policy, Optional<RolloutId> covering);
 
     /** The Bridges of a fleet, whose collectors are updated elsewhere. */
     List<AgentId> bridges(String fleet);

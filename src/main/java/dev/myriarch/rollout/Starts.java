@@ -29,7 +29,8 @@ final class Starts {
         Starts starts =
                 new Starts(
                         draft,
-                        Slots.of(view, running, draft::statusOf).besides(unseen.runningBySite()));
+                        Slots.of(view, running + unseen.reserved(), draft::statusOf)
+                                .besides(unseen.runningBySite()));
         List<Waiting> waiting = starts.settle(view);
         if (ForwardRound.failedWave(draft).isPresent()) {
             // Some cannot start at all, and these are enough to stop the others.

@@ -1,5 +1,6 @@
 package dev.myriarch.rollout;
 
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.RolloutView.Surroundings;
 import dev.myriarch.rollout.RolloutViews.Moving;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -18,8 +20,8 @@ import java.util.function.Supplier;
 
 /**
  * Lets live rollouts go on, and remembers what spares it work: which of them had nothing to do, and
- * the {@link Agenda} of each large one. A new leader starts empty and looks at everything.
- * Thread-safe.
+ * the {@link Agenda} or {@link Sweep} of each large one. A new leader starts empty and looks at
+ * everything. Thread-safe.
  */
 final class Ticks {
     /** Targets of one transaction, for which their agents cannot report. */
@@ -44,6 +46,7 @@ final class Ticks {
 
     private final Map<RolloutId, Quiet> quiet = new ConcurrentHashMap<>();
     private final Map<RolloutId, Agenda> agendas = new HashMap<>();
+    private final Map<RolloutId, Sweep> sweeps = new HashMap<>();
     private Optional<String> mark = Optional.empty();
 
     /**
@@ -104,6 +107,7 @@ final class Ticks {
         List<RolloutId> ids = moving.stream().map(Moving::id).toList();
         quiet.keySet().retainAll(ids);
         agendas.keySet().retainAll(ids);
+        sweeps.keySet().retainAll(ids);
         for (Moving rollout : moving) {
             if (!rollout.news().isEmpty()) {
                 quiet.remove(rollout.id());
@@ -137,11 +141,7 @@ final class Ticks {
             if (view.isEmpty()) {
                 return;
             }
-            Supplier<Optional<Decision>> decide =
-                    () ->
-                            agenda(id).divides(view.get())
-                                    ? decidePart(view.get(), begin)
-                                    : decideWhole(view.get());
+            Supplier<Optional<Decision>> decide = () -> decide(view.get(), begin);
             // The tick of a version rollout starts no target, and may wait for its executor.
             boolean mayStart = view.get().rollout().change().kind() == RolloutKind.CONFIG;
             Optional<Decision> last = mayStart ? starting(decide) : decide.get();
@@ -155,6 +155,43 @@ final class Ticks {
     }
 
     /** Empty when another decision has to follow at once. */
+    private Optional<Decision> decide(RolloutView bare, Instant begin) {
+        RolloutId id = bare.rollout().id();
+        if (bare.surroundings().readOnly()
+                && bare.rollout().change().kind() == RolloutKind.VERSION) {
+            return Optional.of(RolloutDecider.decide(bare, new EngineEvent.Tick(), begin));
+        }
+        Sweep sweep = sweeps.computeIfAbsent(id, _ -> new Sweep(PART, clock));
+        if (sweep.divides(bare)) {
+            return sweep.tick(bare, new Swept(views, id, bare.surroundings(), write));
+        }
+        return agenda(id).divides(bare) ? decidePart(bare, begin) : decideWhole(bare);
+    }
+
+    private record Swept(
+            RolloutViews views, RolloutId id, Surroundings around, Predicate<Decision> writer)
+            implements Sweep.Store {
+        @Override
+        public RolloutView view(List<AgentId> targets) {
+            return views.view(id, targets, around).orElseThrow();
+        }
+
+        @Override
+        public SequencedMap<AgentId, TargetStatus> statuses(Rollout rollout) {
+            return views.statuses(rollout);
+        }
+
+        @Override
+        public SequencedMap<AgentId, TargetStatus> outsideQueue(Rollout rollout) {
+            return views.outsideQueue(rollout);
+        }
+
+        @Override
+        public boolean write(Decision decision) {
+            return writer.test(decision);
+        }
+    }
+
     private Optional<Decision> decideWhole(RolloutView bare) {
         RolloutView view = views.whole(bare);
         Instant now = clock.instant();

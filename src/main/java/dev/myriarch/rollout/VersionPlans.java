@@ -173,14 +173,14 @@ public final class VersionPlans {
     private void write(String fleet, Optional<Goal> goal, Optional<String> known) {
         for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
             Instant now = clock.instant();
+            Optional<RolloutView> live = runner.live(fleet, RolloutKind.VERSION);
             FleetView view =
                     new FleetView(
                             fleet,
                             RolloutKind.VERSION,
                             goal,
-                            goal.map(each -> stores.views().withOpenVersions(fleet, each.policy()))
-                                    .orElse(List.of()),
-                            runner.live(fleet, RolloutKind.VERSION),
+                            goal.map(each -> candidates(fleet, each, live)).orElse(List.of()),
+                            live,
                             known,
                             runner.nextId());
             Decision decision = gated(view, RolloutPlanner.plan(view, now), now);
@@ -194,6 +194,16 @@ public final class VersionPlans {
             judged.remove(fleet);
         }
         throw RolloutRunner.lost("the version rollout of fleet " + fleet);
+    }
+
+    /** While the live rollout brings the wanted version, only agents without a target matter. */
+    private List<FleetView.Candidate> candidates(
+            String fleet, Goal goal, Optional<RolloutView> live) {
+        Optional<RolloutId> covering =
+                live.map(RolloutView::rollout)
+                        .filter(rollout -> Facts.isSameVersion(goal.to(), rollout.change().to()))
+                        .map(Rollout::id);
+        return stores.views().withOpenVersions(fleet, goal.policy(), covering);
     }
 
     private Decision gated(FleetView view, Decision plan, Instant now) {
@@ -227,8 +237,7 @@ public final class VersionPlans {
         if (question.equals(judged.put(view.fleet(), question))) {
             return plan;
         }
-        List<AgentId> agents =
-                held.get().targets().stream().map(each -> each.target().agent()).toList();
+        List<AgentId> agents = stores.views().unsettled(rollout);
         ConfigGate.Fit fit =
                 choices.gate().check(current.get(), fleet.get(), agents, rollout.change().to());
         return ConfigGate.again(rollout, fit, now)

@@ -72,6 +72,7 @@ public final class FleetInDatabase implements AutoCloseable {
                     (_, _) -> {});
     private Optional<String> author = Optional.empty();
     private final List<String> notices = new ArrayList<>();
+    private final List<Effect.Update> updates = new ArrayList<>();
     private Consumer<Effect.AskCheck> checks = _ -> {};
     private final RolloutRunner runner = replica();
 
@@ -115,7 +116,9 @@ public final class FleetInDatabase implements AutoCloseable {
     private final class Calls implements Outside {
         /** A test that plays the executor calls {@link RolloutRunner#due} when it chooses. */
         @Override
-        public void start(Effect.StartUpdates updates) {}
+        public void start(Effect.StartUpdates start) {
+            updates.addAll(start.updates());
+        }
 
         @Override
         public void tell(Effect.Notify notice) {
@@ -126,6 +129,13 @@ public final class FleetInDatabase implements AutoCloseable {
         public void ask(Effect.AskCheck question) {
             checks.accept(question);
         }
+    }
+
+    /** What executors were given since the last call. */
+    List<Effect.Update> takeUpdates() {
+        List<Effect.Update> taken = List.copyOf(updates);
+        updates.clear();
+        return taken;
     }
 
     /** Who asks the checks of waves. */

@@ -65,7 +65,7 @@ public final class EvidenceHandlers {
         List<RolloutEvent> decisions = decisions(rollout.id());
         Set<String> people = new TreeSet<>(RolloutBodies.references(rollout));
         decisions.forEach(event -> people.add(event.actor()));
-        List<RolloutTarget> targets = rollouts.targets(rollout.id());
+        List<RolloutTarget> targets = rollouts.outcomes(rollout.id());
         List<EvidenceArtifactDto> artifacts =
                 isConfig ? List.of() : facts.artifacts().apply(rollout);
         Value.Mapping predicate =

@@ -7,8 +7,8 @@ import java.util.UUID;
 import java.util.stream.Gatherers;
 
 /**
- * Divides a write among several statements of one transaction. A single statement for a whole fleet
- * would run into its timeout on every try.
+ * Divides a read or a write among several statements. A single statement for a whole fleet would
+ * run into its timeout on every try.
  */
 final class Pieces {
     static final int MOST_ROWS = 2_000;

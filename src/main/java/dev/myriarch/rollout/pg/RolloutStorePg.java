@@ -132,6 +132,15 @@ public final class RolloutStorePg implements RolloutStore {
     }
 
     @Override
+    public List<RolloutTarget> outcomes(RolloutId id) {
+        SharedValues shared = new SharedValues();
+        return database.list(
+                TargetSql.OUTCOMES,
+                parameters -> parameters.uuid(id.uuid()),
+                row -> shared.target(RolloutRows.target(row)));
+    }
+
+    @Override
     public TargetPage targets(RolloutId id, TargetQuery query) {
         List<RolloutTarget> items =
                 database.list(
@@ -181,19 +190,20 @@ public final class RolloutStorePg implements RolloutStore {
             String fleet, RolloutKind kind, Collection<AgentId> agents) {
         List<UUID> ids = agents.stream().map(AgentId::uuid).toList();
         Map<AgentId, LatestTarget> latest = new HashMap<>();
+        SharedValues shared = new SharedValues();
         database.list(
                         TargetSql.LATEST,
                         parameters -> parameters.text(fleet).text(kind.text()).uuids(ids),
-                        RolloutStorePg::latest)
+                        row -> latest(row, shared))
                 .forEach(each -> latest.put(each.target().agent(), each));
         return latest;
     }
 
-    private static LatestTarget latest(Row row) {
+    private static LatestTarget latest(Row row, SharedValues shared) {
         return new LatestTarget(
-                new RolloutId(row.uuid("rollout_id")),
+                shared.of(new RolloutId(row.uuid("rollout_id"))),
                 RolloutStatus.of(row.text("rollout_status")),
-                RolloutRows.target(row));
+                shared.target(RolloutRows.target(row)));
     }
 
     @Override

@@ -4,18 +4,16 @@ import dev.myriarch.db.Database;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Row;
 import dev.myriarch.domain.AgentId;
-import dev.myriarch.domain.AttributeView;
-import dev.myriarch.rollout.AgentView;
 import dev.myriarch.rollout.EngineEvent;
 import dev.myriarch.rollout.Estimate;
 import dev.myriarch.rollout.FleetView.Candidate;
+import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.PolicyJson;
 import dev.myriarch.rollout.PolicySnapshot;
 import dev.myriarch.rollout.Rollout;
 import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutKind;
 import dev.myriarch.rollout.RolloutStatus;
-import dev.myriarch.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.RolloutView.Needed;
 import dev.myriarch.rollout.RolloutView.Surroundings;
@@ -26,6 +24,7 @@ import dev.myriarch.rollout.UpdaterView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -53,8 +52,19 @@ public final class RolloutViewsPg implements RolloutViews {
         if (event instanceof EngineEvent.ExecutorNeeded needed) {
             return view(id, List.of(), around).map(bare -> with(bare, concerned(bare, needed)));
         }
-        return rollouts.find(id)
-                .map(rollout -> view(rollout, RolloutView.needed(rollout, event), around));
+        return rollouts.find(id).map(rollout -> view(rollout, event, around));
+    }
+
+    /** An operator who had to read the queue first would lose every race against the leader. */
+    private RolloutView view(Rollout rollout, EngineEvent event, Surroundings around) {
+        Needed needed = RolloutView.needed(rollout, event);
+        RolloutKind kind = rollout.change().kind();
+        if (event instanceof EngineEvent.Requested request) {
+            return request.action() == OperatorAction.ABORT
+                    ? underWay(rollout, needed.statuses(), around)
+                    : read(ViewSql.targetsOutsideQueue(kind), rollout, needed, around);
+        }
+        return read(ViewSql.targets(kind), rollout, needed, around);
     }
 
     @Override
@@ -84,7 +94,7 @@ public final class RolloutViewsPg implements RolloutViews {
 
     @Override
     public RolloutView whole(RolloutView view) {
-        return view(view.rollout(), forTick(view.rollout()), view.surroundings());
+        return view(view.rollout(), new EngineEvent.Tick(), view.surroundings());
     }
 
     /**
@@ -110,11 +120,27 @@ public final class RolloutViewsPg implements RolloutViews {
 
     @Override
     public SequencedMap<AgentId, TargetStatus> statuses(Rollout rollout) {
-        Needed needed = forTick(rollout);
+        return readStatuses(ViewSql.STATUSES, rollout, forTick(rollout));
+    }
+
+    @Override
+    public SequencedMap<AgentId, TargetStatus> outsideQueue(Rollout rollout) {
+        return readStatuses(ViewSql.STATUSES_OUTSIDE_QUEUE, rollout, forTick(rollout));
+    }
+
+    @Override
+    public List<AgentId> unsettled(Rollout rollout) {
+        return List.copyOf(
+                readStatuses(ViewSql.STATUSES, rollout, new Needed(rollout.unsettled(), true))
+                        .keySet());
+    }
+
+    private SequencedMap<AgentId, TargetStatus> readStatuses(
+            String sql, Rollout rollout, Needed needed) {
         List<String> wanted = needed.statuses().stream().map(TargetStatus::text).toList();
         SequencedMap<AgentId, TargetStatus> statuses = new LinkedHashMap<>();
         database.list(
-                        ViewSql.STATUSES,
+                        sql,
                         parameters ->
                                 parameters
                                         .uuid(rollout.id().uuid())
@@ -130,24 +156,26 @@ public final class RolloutViewsPg implements RolloutViews {
     public Optional<RolloutView> shown(RolloutId id, Surroundings around) {
         return view(id, List.of(), around)
                 .map(view ->
-                        isShownWhole(view.rollout())
+                        view.rollout().counts().total() <= MOST_SHOWN
                                 ? whole(view)
-                                : with(view, sample(view.rollout())));
+                                : with(view, sample(view.rollout(), around)));
     }
 
-    /** On the way back of a version, targets that are final wait for their executor too. */
-    private static boolean isShownWhole(Rollout rollout) {
-        return rollout.counts().total() <= MOST_SHOWN
-                || (rollout.change().kind() == RolloutKind.VERSION
-                        && rollout.state().status() == RolloutStatus.ROLLING_BACK);
-    }
-
-    private List<AgentId> sample(Rollout rollout) {
-        return database.list(
-                ViewSql.SAMPLE,
-                parameters ->
-                        parameters.uuid(rollout.id().uuid()).integer(rollout.state().currentWave()),
-                RolloutViewsPg::agent);
+    private List<AgentId> sample(Rollout rollout, Surroundings around) {
+        List<AgentId> agents =
+                new ArrayList<>(
+                        database.list(
+                                ViewSql.SAMPLE,
+                                parameters ->
+                                        parameters
+                                                .uuid(rollout.id().uuid())
+                                                .integer(rollout.state().currentWave()),
+                                RolloutViewsPg::agent));
+        if (rollout.state().status() == RolloutStatus.ROLLING_BACK) {
+            // On the way back of a version, targets that are final wait for their executor too.
+            listed(rollout, around).targets().forEach(each -> agents.add(each.target().agent()));
+        }
+        return agents;
     }
 
     private static AgentId agent(Row row) {
@@ -161,7 +189,7 @@ public final class RolloutViewsPg implements RolloutViews {
                     Set<TargetStatus> statuses = rollout.unsettled();
                     return kind == RolloutKind.CONFIG
                             ? outdated(rollout, statuses, around)
-                            : view(rollout, new Needed(statuses, true), around);
+                            : underWay(rollout, statuses, around);
                 });
     }
 
@@ -200,14 +228,36 @@ public final class RolloutViewsPg implements RolloutViews {
         return new RolloutView(rollout, policy, targets, replaced(rollout, around));
     }
 
-    private RolloutView view(Rollout rollout, Needed needed, Surroundings around) {
+    /** Enough to take updates back: targets without their agents. */
+    private RolloutView underWay(Rollout rollout, Set<TargetStatus> statuses, Surroundings around) {
+        SharedValues shared = new SharedValues();
+        List<TargetView> targets =
+                statuses.isEmpty()
+                        ? List.of()
+                        : database.list(
+                                TargetSql.UNDER_WAY,
+                                parameters ->
+                                        parameters
+                                                .uuid(rollout.id().uuid())
+                                                .texts(
+                                                        statuses.stream()
+                                                                .map(TargetStatus::text)
+                                                                .toList()),
+                                row ->
+                                        new TargetView(
+                                                shared.target(RolloutRows.target(row)),
+                                                Optional.empty()));
+        return RolloutView.of(rollout, targets, replaced(rollout, around));
+    }
+
+    private RolloutView read(String sql, Rollout rollout, Needed needed, Surroundings around) {
         PolicySnapshot policy = PolicyJson.read(rollout.policy());
         List<String> statuses = needed.statuses().stream().map(TargetStatus::text).toList();
         List<TargetView> targets =
                 statuses.isEmpty()
                         ? List.of()
                         : database.list(
-                                ViewSql.targets(rollout.change().kind()),
+                                sql,
                                 parameters ->
                                         AgentViewRow.bind(parameters, policy)
                                                 .uuid(rollout.id().uuid())
@@ -304,23 +354,19 @@ public final class RolloutViewsPg implements RolloutViews {
     }
 
     @Override
-    public List<Candidate> withOpenVersions(String fleet, PolicySnapshot policy) {
-        return candidates(
-                ViewSql.WITH_OPEN_VERSIONS, fleet, RolloutKind.VERSION, policy, Optional.empty());
+    public List<Candidate> withOpenVersions(
+            String fleet, PolicySnapshot policy, Optional<RolloutId> covering) {
+        return candidates(ViewSql.WITH_OPEN_VERSIONS, fleet, RolloutKind.VERSION, policy, covering);
     }
 
     @Override
     public List<Candidate> candidates(
             String fleet, PolicySnapshot policy, Collection<AgentId> agents) {
-        return withLatest(
-                fleet,
-                RolloutKind.CONFIG,
-                database.list(
-                        ViewSql.THESE,
-                        parameters ->
-                                AgentViewRow.bind(parameters, policy)
-                                        .uuids(agents.stream().map(AgentId::uuid).toList()),
-                        Found::read));
+        return new CandidateReader(database, policy)
+                .read(
+                        fleet,
+                        RolloutKind.CONFIG,
+                        agents.stream().sorted(Comparator.comparing(AgentId::uuid)).toList());
     }
 
     @Override
@@ -337,41 +383,15 @@ public final class RolloutViewsPg implements RolloutViews {
             RolloutKind kind,
             PolicySnapshot policy,
             Optional<RolloutId> covering) {
-        return withLatest(
-                fleet,
-                kind,
+        List<AgentId> agents =
                 database.list(
                         sql,
                         parameters ->
-                                AgentViewRow.bind(parameters, policy)
+                                parameters
                                         .text(fleet)
-                                        .uuid(covering.map(RolloutId::uuid).orElse(null)),
-                        Found::read));
-    }
-
-    private List<Candidate> withLatest(String fleet, RolloutKind kind, List<Found> found) {
-        Map<AgentId, LatestTarget> latest =
-                rollouts.latestTargets(
-                        fleet, kind, found.stream().map(each -> each.agent().id()).toList());
-        return found.stream()
-                .map(each ->
-                        new Candidate(
-                                each.agent(),
-                                each.hostName(),
-                                each.attributes(),
-                                Optional.ofNullable(latest.get(each.agent().id()))))
-                .toList();
-    }
-
-    private record Found(AgentView agent, String hostName, Map<String, String> attributes) {
-        static Found read(Row row) {
-            return new Found(
-                    AgentViewRow.read(row, Optional.empty()).orElseThrow(),
-                    row.text("host_name"),
-                    AttributeView.of(
-                            RolloutRows.texts(row, "identifying"),
-                            RolloutRows.texts(row, "non_identifying"),
-                            RolloutRows.texts(row, "labels")));
-        }
+                                        .uuid(covering.map(RolloutId::uuid).orElse(null))
+                                        .text(fleet),
+                        RolloutViewsPg::agent);
+        return new CandidateReader(database, policy).read(fleet, kind, agents);
     }
 }

@@ -13,6 +13,11 @@ final class TargetSql {
             """;
 
     /**
+     * For reading a whole fleet: the progress is most of a target's size. Never write these back.
+     */
+    private static final String BRIEF = COLUMNS.replace("t.progress::text", "'{}'::text");
+
+    /**
      * Any number of targets in the same state; one that is there already is no hit. A statement for
      * each would cost more than its row.
      */
@@ -77,6 +82,17 @@ final class TargetSql {
                     ORDER BY t.wave, t.host_name, t.agent_id
                     """;
 
+    static final String OUTCOMES = ALL.replace(COLUMNS, BRIEF);
+
+    /** Those that an executor may be working on. */
+    static final String UNDER_WAY =
+            "SELECT "
+                    + BRIEF
+                    + """
+                     FROM rollout_targets t WHERE t.rollout_id = ? AND t.status = ANY (?)
+                      AND (t.status IN ('in_progress', 'verifying') OR t.observations ->> 'asked' IS NOT NULL)
+                    """;
+
     private static final String FILTER =
             """
             t.rollout_id = ? AND (?::uuid IS NULL OR t.agent_id = ?)
@@ -86,14 +102,22 @@ final class TargetSql {
 
     static final String COUNT = "SELECT count(*) AS total FROM rollout_targets t WHERE " + FILTER;
 
+    /** Only of an agent that is not in the fleet's newest rollout is the history read. */
     static final String LATEST =
-            "SELECT DISTINCT ON (t.agent_id) r.status AS rollout_status, "
-                    + COLUMNS
-                    + """
-                     FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
-                    WHERE r.fleet = ? AND r.kind = ? AND t.agent_id = ANY (?)
-                    ORDER BY t.agent_id, r.created_at DESC, r.id DESC
-                    """;
+            """
+            WITH own AS NOT MATERIALIZED (SELECT id, created_at FROM rollouts WHERE fleet = ? AND kind = ?),
+            found AS MATERIALIZED (
+              SELECT COALESCE(
+                (SELECT ctid FROM rollout_targets WHERE agent_id = wanted.id
+                   AND rollout_id = (SELECT id FROM own ORDER BY created_at DESC, id DESC LIMIT 1)),
+                (SELECT o.ctid FROM rollout_targets o JOIN own ON own.id = o.rollout_id
+                 WHERE o.agent_id = wanted.id ORDER BY own.created_at DESC, own.id DESC LIMIT 1)) AS place
+              FROM unnest(?::uuid[]) AS wanted (id))
+            SELECT r.status AS rollout_status, %s
+            FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
+            WHERE t.ctid = ANY (ARRAY(SELECT place FROM found))
+            """
+                    .formatted(BRIEF);
 
     static final String OF_AGENTS =
             "SELECT "

@@ -1,6 +1,7 @@
 package dev.myriarch.rollout.pg;
 
 import dev.myriarch.rollout.RolloutKind;
+import dev.myriarch.rollout.TargetReason;
 
 /** The statements that join rollouts and agents. */
 final class ViewSql {
@@ -50,11 +51,22 @@ final class ViewSql {
 
     private static final String NEEDED = "t.status = ANY (?) AND (? OR t.wave <= ?)";
 
+    private static final String NOT_QUEUED =
+            """
+             AND (t.status NOT IN ('pending', 'waiting_window') OR t.reason = 'merge'
+              OR t.observations ->> 'asked' IS NOT NULL)
+            """;
+
     private static final String IN_ORDER = " ORDER BY t.wave, t.host_name, t.agent_id";
 
     /** Those in some statuses, in all waves or up to one. */
     static String targets(RolloutKind kind) {
         return select(kind, OF_ROLLOUT) + " WHERE " + NEEDED + IN_ORDER;
+    }
+
+    /** The same without the queue. */
+    static String targetsOutsideQueue(RolloutKind kind) {
+        return select(kind, OF_ROLLOUT) + " WHERE " + NEEDED + NOT_QUEUED + IN_ORDER;
     }
 
     static String targetsOfAgents(RolloutKind kind) {
@@ -78,6 +90,8 @@ final class ViewSql {
             "SELECT t.agent_id, t.status FROM rollout_targets t WHERE t.rollout_id = ? AND "
                     + NEEDED
                     + IN_ORDER;
+
+    static final String STATUSES_OUTSIDE_QUEUE = STATUSES.replace(NEEDED, NEEDED + NOT_QUEUED);
 
     static final String HOLDING_SLOTS =
             """
@@ -113,11 +127,16 @@ final class ViewSql {
                     GROUP BY wave, timezone ORDER BY wave, timezone
                     """;
 
-    /** A target that is to get something else by now; one is enough. */
+    /**
+     * A target that is to get something else by now; one is enough. The fleet is compared so that
+     * no index serves: PostgreSQL takes a new fleet for an empty one, and would read it for each
+     * target.
+     */
     static final String OUTDATED =
             select(RolloutKind.CONFIG, OF_ROLLOUT)
                     + """
-                    WHERE t.status = ANY (?) AND a.fleet_name = ? AND a.assigned_config_hash <> t.to_ref
+                    WHERE t.status = ANY (?) AND a.fleet_name IS NOT DISTINCT FROM ?
+                      AND a.assigned_config_hash <> t.to_ref
                     LIMIT 1
                     """;
 
@@ -187,22 +206,40 @@ final class ViewSql {
                     ORDER BY fleet
                     """;
 
-    private static final String AGENTS =
+    static final String THESE =
             "SELECT a.host_name, a.identifying, a.non_identifying, a.labels, "
                     + AgentViewRow.COLUMNS
-                    + " FROM agents a WHERE ";
-
-    static final String THESE = AGENTS + "a.id = ANY (?) ORDER BY a.id";
-
-    private static final String CANDIDATES =
-            AGENTS
                     + """
-                    a.fleet_name = ? AND NOT EXISTS (
-                      SELECT 1 FROM rollout_targets t WHERE t.rollout_id = ? AND t.agent_id = a.id)
-                      AND \
+                     FROM unnest(?::uuid[]) AS wanted (id)
+                    CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.id LIMIT 1) a ORDER BY a.id
                     """;
 
-    static final String WITH_OPEN_CONFIGS = CANDIDATES + OPEN + " ORDER BY a.id";
+    /**
+     * Without the targets of a rollout, and without those for which the fleet's newest rollout was
+     * stopped: the planner leaves them alone, and they stay open until Git changes. Each target is
+     * looked up by its key, see {@link TargetSql#UPDATE}.
+     */
+    private static String candidates(RolloutKind kind, String wanted) {
+        return """
+        SELECT a.id AS agent_id FROM agents a WHERE a.fleet_name = ?
+          AND (SELECT true FROM rollout_targets t
+            WHERE t.rollout_id = (SELECT ?::uuid) AND t.agent_id = a.id) IS NULL
+          AND (SELECT t.to_ref = %s AND (t.status IN ('failed', 'rolled_back')
+              OR t.status = 'cancelled' AND t.reason IN ('%s', '%s'))
+            FROM rollout_targets t WHERE t.agent_id = a.id AND t.rollout_id = (
+              SELECT CASE WHEN status IN ('aborted', 'rolled_back') THEN id END FROM rollouts
+              WHERE fleet = ? AND kind = '%s' ORDER BY created_at DESC, rollouts.id DESC LIMIT 1)) IS NOT TRUE
+          AND
+        """
+                .formatted(
+                        wanted,
+                        TargetReason.ABORTED.text(),
+                        TargetReason.ROLLBACK.text(),
+                        kind.text());
+    }
+
+    static final String WITH_OPEN_CONFIGS =
+            candidates(RolloutKind.CONFIG, "a.assigned_config_hash") + OPEN + " ORDER BY a.id";
 
     /** As the index {@code agents_open_versions} has it. */
     private static final String OPEN_VERSION =
@@ -211,7 +248,8 @@ final class ViewSql {
               AND a.version <> a.target_version\
             """;
 
-    static final String WITH_OPEN_VERSIONS = CANDIDATES + OPEN_VERSION + " ORDER BY a.id";
+    static final String WITH_OPEN_VERSIONS =
+            candidates(RolloutKind.VERSION, "a.target_version") + OPEN_VERSION + " ORDER BY a.id";
 
     static final String FLEETS_WITH_OPEN_VERSIONS =
             "SELECT DISTINCT a.fleet_name AS fleet FROM agents a WHERE a.fleet_name IS NOT NULL AND"

@@ -28,12 +28,15 @@ import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.RolloutView;
+import dev.myriarch.rollout.Sweep;
+import dev.myriarch.rollout.SweptRollout;
 import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.TargetView;
 import dev.myriarch.rollout.TestAgent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -244,6 +247,7 @@ final class VersionRun {
     private final class Leader {
         private boolean isAlive = true;
         private final Set<RolloutId> busy = new HashSet<>();
+        private final Map<RolloutId, Sweep> sweeps = new HashMap<>();
 
         void pass() {
             write(this, gated(RolloutPlanner.plan(fleet(true), now())));
@@ -252,13 +256,32 @@ final class VersionRun {
 
         private void advance(RolloutId id) {
             for (int round = 0; round < ROUNDS; round++) {
-                Decision decision = decide(view(id, TICK, busy.contains(id)), TICK);
-                write(this, decision);
-                if (decision.wakeAt().filter(at -> !at.isAfter(now())).isEmpty()) {
+                if (seed % 2 == 0 ? tickWhole(id) : tickInParts(id)) {
                     return;
                 }
             }
             throw new BrokenRule("it is due at once for ever: " + states());
+        }
+
+        private boolean tickWhole(RolloutId id) {
+            Decision decision = decide(view(id, TICK, busy.contains(id)), TICK);
+            write(this, decision);
+            return decision.wakeAt().filter(at -> !at.isAfter(now())).isEmpty();
+        }
+
+        private boolean tickInParts(RolloutId id) {
+            boolean isBusy = busy.contains(id);
+            Sweep.Store store =
+                    new SweptRollout(
+                            () ->
+                                    view(
+                                            Optional.ofNullable(rollouts.get(id)).orElseThrow(),
+                                            _ -> true,
+                                            isBusy),
+                            decision -> write(this, decision));
+            return sweeps.computeIfAbsent(id, _ -> new Sweep(2, VersionRun.this::now))
+                    .tick(store.view(List.of()), store)
+                    .isPresent();
         }
 
         /** What was decided may be old when the call begins, and then it is decided anew. */
