@@ -247,8 +247,7 @@ final class ConnectionLoop implements Runnable {
     }
 
     private void handOver(UpgradeHandler handler) {
-        runtime.counters().upgrades.increment();
-        connection.markUpgraded();
+        runtime.connections().markUpgraded(connection);
         runtime.guests().leave(connection);
         handedOver = true;
         // A fresh thread: the stack of this one still holds the request and its handler.

@@ -11,6 +11,7 @@ final class ConnectionRegistry {
     private final int max;
     private final Set<HttpConnection> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
+    private final AtomicInteger upgraded = new AtomicInteger();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private volatile boolean stopping;
@@ -29,9 +30,22 @@ final class ConnectionRegistry {
         return true;
     }
 
+    /** Called once, by the thread that serves the connection, before anybody can remove it. */
+    void markUpgraded(HttpConnection connection) {
+        connection.markUpgraded();
+        upgraded.incrementAndGet();
+    }
+
+    int upgraded() {
+        return upgraded.get();
+    }
+
     void remove(HttpConnection connection) {
         if (!open.remove(connection)) {
             return;
+        }
+        if (connection.upgraded()) {
+            upgraded.decrementAndGet();
         }
         if (count.decrementAndGet() == 0) {
             lock.lock();

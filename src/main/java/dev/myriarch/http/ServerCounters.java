@@ -12,7 +12,6 @@ final class ServerCounters {
     final LongAdder requests = new LongAdder();
     final LongAdder badRequests = new LongAdder();
     final LongAdder failedHandshakes = new LongAdder();
-    final LongAdder upgrades = new LongAdder();
     final UpgradedTurns.Counts arrivals =
             new UpgradedTurns.Counts(new LongAdder(), new LongAdder());
 

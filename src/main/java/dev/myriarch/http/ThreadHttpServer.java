@@ -239,6 +239,11 @@ public final class ThreadHttpServer extends HttpServer {
         }
     }
 
+    /** Whether it has stopped accepting connections. */
+    public boolean isStopping() {
+        return runtime.connections().stopping();
+    }
+
     /** That of its peers. */
     public PeerMemory memory() {
         return runtime.memory();
@@ -247,14 +252,9 @@ public final class ThreadHttpServer extends HttpServer {
     /** Figures for metrics. */
     public ServerStats stats() {
         ServerCounters counters = runtime.counters();
-        int upgraded =
-                (int)
-                        runtime.connections().open().stream()
-                                .filter(HttpConnection::upgraded)
-                                .count();
         return new ServerStats(
                 runtime.connections().size(),
-                upgraded,
+                runtime.connections().upgraded(),
                 counters.accepted.sum(),
                 counters.refused.sum(),
                 runtime.guests().displaced(),

@@ -109,7 +109,7 @@ public final class UpgradeClient implements AutoCloseable {
         if (head.status() != 101) {
             return new Outcome.Answered(head.status(), head.headers());
         }
-        connection.markUpgraded();
+        connections.markUpgraded(connection);
         return new Outcome.Switched(
                 head.headers(),
                 new ClientConnection(connection, input.takeBuffered(), connections, loops));
