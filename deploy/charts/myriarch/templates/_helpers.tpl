@@ -27,6 +27,15 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{ hasKey .Values.files "server.tls.certFile" | ternary "HTTPS" "HTTP" }}
 {{- end }}
 
+{{/* A crowd of agents can keep probes off the main port. The metrics port is closed when metrics are off. */}}
+{{- define "myriarch.probed" -}}
+{{- if eq (dig "telemetry" "metrics" true .Values.config | toString) "true" -}}
+port: metrics
+{{- else -}}
+port: http, scheme: {{ include "myriarch.scheme" . }}
+{{- end }}
+{{- end }}
+
 {{/* Mistakes that would only show when the pods do not start, or later. */}}
 {{- define "myriarch.check" -}}
 {{- if not (hasPrefix "https://" .Values.publicUrl) }}

@@ -39,16 +39,16 @@ spec:
           {{- end }}
           # A start may wait for migrations that another replica makes.
           startupProbe:
-            httpGet: {path: /healthz, port: http, scheme: {{ include "myriarch.scheme" . }}}
+            httpGet: {path: /healthz, {{ include "myriarch.probed" . }}}
             periodSeconds: 2
             failureThreshold: 150
           livenessProbe:
-            httpGet: {path: /healthz, port: http, scheme: {{ include "myriarch.scheme" . }}}
+            httpGet: {path: /healthz, {{ include "myriarch.probed" . }}}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: {path: /readyz, port: http, scheme: {{ include "myriarch.scheme" . }}}
+            httpGet: {path: /readyz, {{ include "myriarch.probed" . }}}
             periodSeconds: 5
             timeoutSeconds: 5
           resources: {{- toYaml .Values.resources | nindent 12 }}

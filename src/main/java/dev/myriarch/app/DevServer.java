@@ -93,7 +93,7 @@ final class DevServer implements AutoCloseable {
         MetricRegistry metrics = new MetricRegistry();
         HttpMetrics requests = new HttpMetrics(metrics);
         Optional<ThreadHttpServer> metricsListener =
-                Listeners.bindMetrics(options.config(), resolver, metrics, requests, components);
+                Listeners.bindMetrics(options.config(), resolver, components);
         DevCredentials generated = DevCredentials.in(options.state());
         DevCredentials credentials = credentials(generated, options.config(), resolver);
         PooledDatabase database =
@@ -120,8 +120,7 @@ final class DevServer implements AutoCloseable {
         core.repository().snapshot().reload();
         // A Git server may be away, so the first look at it is the one of the job.
         options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
-        new Server(settings, core, components).start(listener, tls);
-        metricsListener.ifPresent(ThreadHttpServer::start);
+        new Server(settings, core, components).start(listener, metricsListener, tls);
         DevFleet.start(options, url, credentials, core)
                 .ifPresent(fleet -> components.add("simulated agents", fleet));
         return new DevServer(components, url, credentials, metricsListener.map(Listeners::text));

@@ -10,7 +10,6 @@ import dev.myriarch.http.AccessLog;
 import dev.myriarch.http.AllowedHosts;
 import dev.myriarch.http.ClientAddress;
 import dev.myriarch.http.ForeignPages;
-import dev.myriarch.http.HttpMetrics;
 import dev.myriarch.http.LogContextFilter;
 import dev.myriarch.http.PeerMemory;
 import dev.myriarch.http.Router;
@@ -19,7 +18,6 @@ import dev.myriarch.http.SecurityHeadersFilter;
 import dev.myriarch.http.StaticFiles;
 import dev.myriarch.http.ThreadHttpServer;
 import dev.myriarch.http.TraceFilter;
-import dev.myriarch.metrics.MetricRegistry;
 import dev.myriarch.system.api.ApiRoutes;
 import dev.myriarch.system.api.DeprecationFilter;
 import dev.myriarch.system.api.IdempotencyFilter;
@@ -27,6 +25,7 @@ import dev.myriarch.system.api.QueryCheck;
 import dev.myriarch.system.pg.KeyValueStorePg;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Puts everything that answers HTTP on one listener. */
@@ -52,6 +51,7 @@ final class Endpoints {
 
     void mount(
             ThreadHttpServer listener,
+            Optional<ThreadHttpServer> metricsListener,
             AuthFilter auth,
             List<Capability> capabilities,
             HttpHandler opamp) {
@@ -69,13 +69,14 @@ final class Endpoints {
         api.add(ForeignPages.whereOursAsk());
         mount(listener, settings.web().opampPath(), opamp).add(ForeignPages.whereNoneAsks());
         mountExactly(listener, "/healthz", PlainHandlers.health(), ui);
-        mountExactly(
-                listener,
-                "/readyz",
-                PlainHandlers.readiness(
-                        new Readiness(core.database(), core.cluster().connected(), System::nanoTime)
-                                .askedAhead()),
-                ui);
+        Readiness readiness =
+                new Readiness(core.database(), core.cluster().connected(), System::nanoTime)
+                        .askedAhead();
+        // The metrics listener goes on answering while the main one drains.
+        HttpHandler ready =
+                PlainHandlers.readiness(() -> !listener.isStopping() && readiness.getAsBoolean());
+        mountExactly(listener, "/readyz", ready, ui);
+        metricsListener.ifPresent(second -> mountMetrics(second, ready));
         if (settings.web().metrics()) {
             mountExactly(listener, "/metrics", PlainHandlers.metrics(core.metrics()), ui);
         }
@@ -94,17 +95,19 @@ final class Endpoints {
                 ui);
     }
 
-    /** The listener of the metrics answers these two paths and nothing else. */
-    static void mountMetrics(
-            ThreadHttpServer listener, MetricRegistry metrics, HttpMetrics requests) {
-        requests.watch("metrics", listener);
+    /** Metrics and probes only. Here a probe does not queue behind the TLS handshakes of agents. */
+    private void mountMetrics(ThreadHttpServer listener, HttpHandler ready) {
+        core.requests().watch("metrics", listener);
         Filter headers = new SecurityHeadersFilter(new ClientAddress(List.of()));
         HttpHandler other = PlainHandlers.notFound();
         Map.of(
                         "/",
                         other,
                         "/metrics",
-                        PlainHandlers.exactly("/metrics", PlainHandlers.metrics(metrics), other),
+                        PlainHandlers.exactly(
+                                "/metrics", PlainHandlers.metrics(core.metrics()), other),
+                        "/readyz",
+                        PlainHandlers.exactly("/readyz", ready, other),
                         "/healthz",
                         PlainHandlers.exactly("/healthz", PlainHandlers.health(), other))
                 .forEach((path, handler) ->

@@ -3,11 +3,9 @@ package dev.myriarch.app;
 import dev.myriarch.config.Config;
 import dev.myriarch.config.ListenAddress;
 import dev.myriarch.http.ClientAuthorities;
-import dev.myriarch.http.HttpMetrics;
 import dev.myriarch.http.ThreadHttpServer;
 import dev.myriarch.http.TlsFileException;
 import dev.myriarch.http.TlsIdentity;
-import dev.myriarch.metrics.MetricRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -82,13 +80,9 @@ final class Listeners {
         return bind(socket, resolver, tls, setting);
     }
 
-    /** Empty when the metrics are off, or on the main listener. The caller starts it. */
+    /** Empty when the metrics are off, or on the main listener. */
     static Optional<ThreadHttpServer> bindMetrics(
-            Config config,
-            SettingsResolver resolver,
-            MetricRegistry metrics,
-            HttpMetrics requests,
-            Components components) {
+            Config config, SettingsResolver resolver, Components components) {
         return config.server()
                 .metricsListenAddr()
                 .filter(_ -> config.telemetry().metrics())
@@ -96,7 +90,6 @@ final class Listeners {
                     ThreadHttpServer listener =
                             bind(address, resolver, Optional.empty(), "server.metricsListenAddr");
                     components.add("metrics listener", () -> listener.stop(0));
-                    Endpoints.mountMetrics(listener, metrics, requests);
                     return listener;
                 });
     }

@@ -80,7 +80,7 @@ final class ProductionServer implements AutoCloseable {
         MetricRegistry metrics = new MetricRegistry();
         HttpMetrics requests = new HttpMetrics(metrics);
         Optional<ThreadHttpServer> metricsListener =
-                Listeners.bindMetrics(config, resolver, metrics, requests, components);
+                Listeners.bindMetrics(config, resolver, components);
         PooledDatabase database =
                 database(config, resolver.pool(settings.replica()), components, clock);
         DatabaseClock time = new DatabaseClock(database);
@@ -108,8 +108,7 @@ final class ProductionServer implements AutoCloseable {
         token.ifPresent(text -> ensureToken(core, issuer, text));
         enrollmentTokens.forEach(each -> each.ensure(issuer));
         core.repository().snapshot().reload();
-        new Server(settings, core, components).start(listener, tls);
-        metricsListener.ifPresent(ThreadHttpServer::start);
+        new Server(settings, core, components).start(listener, metricsListener, tls);
         return new ProductionServer(components, listener, metricsListener, metrics);
     }
 

@@ -29,7 +29,10 @@ final class Server {
     }
 
     /** Starts everything on a listener that is bound and lets people and agents in. */
-    void start(ThreadHttpServer listener, Optional<TlsIdentity> tls) {
+    void start(
+            ThreadHttpServer listener,
+            Optional<ThreadHttpServer> metricsListener,
+            Optional<TlsIdentity> tls) {
         // Removed after the jobs ended, so that no heartbeat brings it back.
         components.add("registration", () -> core.stores().replicas().remove(settings.replica()));
         JobRunner jobs =
@@ -122,10 +125,16 @@ final class Server {
                                         releases,
                                         notifications)));
         new Endpoints(settings, core, clients)
-                .mount(listener, auth.filter(), capabilities, opamp.server().handler());
+                .mount(
+                        listener,
+                        metricsListener,
+                        auth.filter(),
+                        capabilities,
+                        opamp.server().handler());
         replicas.register();
         capabilities.forEach(capability -> capability.start(jobs));
         listener.start();
+        metricsListener.ifPresent(ThreadHttpServer::start);
         LOG.log(
                 Level.INFO,
                 "replica {0} answers at {1}",

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DevServerPgTest {
     @Test
-    void theMetricsGetTheListenerThatTheSettingsName(@TempDir Path folder) throws IOException {
+    void metricsAndProbesGetTheListenerThatTheSettingsName(@TempDir Path folder)
+            throws IOException {
         Path repository = QuickstartCopy.in(folder.resolve("repository")).folder();
         Path file = folder.resolve("myriarchd.yaml");
         try (TestDatabase database = TestDatabase.create()) {
@@ -24,14 +25,18 @@ class DevServerPgTest {
                     "{server: {metricsListenAddr: '127.0.0.1:0'}, database: {dsn: '%s'}}"
                             .formatted(MigrateCommandPgTest.dsn(database.url())));
             try (DevServer server = ServerInTest.start(file, repository)) {
-                assertThat(metrics(server.metricsAddress().orElseThrow()))
-                        .contains("# TYPE myriarch_");
+                String address = server.metricsAddress().orElseThrow();
+                assertThat(get(address + "/metrics")).contains("# TYPE myriarch_");
+                assertThat(get(address + "/healthz"))
+                        .isEqualTo(get(server.url().getAuthority() + "/healthz"));
+                assertThat(get(address + "/readyz"))
+                        .isEqualTo(get(server.url().getAuthority() + "/readyz"));
             }
         }
     }
 
-    private static String metrics(String address) throws IOException {
-        try (InputStream body = URI.create("http://" + address + "/metrics").toURL().openStream()) {
+    private static String get(String address) throws IOException {
+        try (InputStream body = URI.create("http://" + address).toURL().openStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
