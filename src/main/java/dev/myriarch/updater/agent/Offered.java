@@ -38,7 +38,11 @@ public record Offered(ByteString all, Optional<Item> collector, Map<String, Item
      * @param version as offered, with a leading v
      * @param hash of the package, which is not that of its file
      */
-    public record Item(String version, ByteString hash) {}
+    public record Item(String version, ByteString hash) {
+        public Item {
+            version = PackageOffer.boundedVersion(version);
+        }
+    }
 
     static Offered of(PackagesAvailable offer) {
         Map<String, Item> unsupported = new TreeMap<>();

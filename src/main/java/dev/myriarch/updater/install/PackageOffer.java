@@ -16,11 +16,21 @@ import java.util.Objects;
  */
 public record PackageOffer(
         String version, String url, Map<String, Secret> headers, String sha256, String signature) {
+    private static final int MAXIMUM_VERSION = 128;
+
     public PackageOffer {
-        Objects.requireNonNull(version, "version");
+        version = boundedVersion(version);
         Objects.requireNonNull(url, "url");
         headers = Map.copyOf(headers);
         Objects.requireNonNull(sha256, "sha256");
         Objects.requireNonNull(signature, "signature");
+    }
+
+    /**
+     * Even a refused version is logged and stored, in a file that has a size limit. A version that
+     * was cut is not valid, so it is never installed.
+     */
+    public static String boundedVersion(String offered) {
+        return Progress.cut(offered, MAXIMUM_VERSION);
     }
 }

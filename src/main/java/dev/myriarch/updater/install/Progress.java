@@ -104,7 +104,16 @@ public record Progress(
     }
 
     private static String cut(String text) {
-        return text.length() <= MAXIMUM_TEXT ? text : text.substring(0, MAXIMUM_TEXT - 1) + "…";
+        return cut(text, MAXIMUM_TEXT);
+    }
+
+    /** Never splits a surrogate pair, whose half could not be stored. */
+    static String cut(String text, int length) {
+        if (text.length() <= length) {
+            return text;
+        }
+        int end = Character.isLowSurrogate(text.charAt(length - 1)) ? length - 2 : length - 1;
+        return text.substring(0, end) + "…";
     }
 
     /** The name of the outcome, or of the latest step. */

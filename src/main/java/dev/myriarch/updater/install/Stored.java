@@ -23,7 +23,10 @@ import java.util.function.Function;
  * format that is only extended keeps its number; fields that are not known are passed over.
  */
 final class Stored {
-    private static final int MAXIMUM_BYTES = 64 * 1024;
+    /**
+     * Holds a full {@link Memory} even if JSON needs six bytes for each character of its errors.
+     */
+    private static final int MAXIMUM_BYTES = 256 * 1024;
 
     private Stored() {}
 

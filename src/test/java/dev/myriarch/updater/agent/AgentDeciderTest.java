@@ -366,4 +366,13 @@ class AgentDeciderTest {
         assertThat(AgentState.starting(read, facts("one"), OLD, now).memory().offered())
                 .isEqualTo(Offered.NOTHING);
     }
+
+    @Test
+    void aHugeVersionIsRememberedAsTheInstallerGetsIt() {
+        connect();
+        List<Effect> effects = take(received(offer("v".repeat(100_000))));
+        String remembered = state.memory().offered().collector().orElseThrow().version();
+        assertThat(remembered).hasSize(128);
+        assertThat(effects).contains(new Effect.Note("the server offers " + remembered));
+    }
 }

@@ -3,6 +3,7 @@ package dev.myriarch.updater.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.json.Json;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.updater.install.Progress.State;
 import dev.myriarch.updater.settings.UpdateRules.Activation;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostInstallerTest {
     private static final Instant START = Instant.parse("2026-12-17T10:00:00Z");
@@ -98,6 +100,42 @@ class HostInstallerTest {
         assertThat(install("1.3.0", false).startedAt()).isEqualTo(clock.instant());
         clock.advance(Duration.ofMinutes(11));
         assertThat(install("1.3.0", false).startedAt()).isEqualTo(clock.instant());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "\0", "😀"})
+    void aHugeVersionIsRefusedAndABrokenPackageStaysHeldBack(String filler) throws IOException {
+        Progress broken = install("1.1.0", false);
+        PackageOffer good = ScriptedHost.offer("1.2.0", true);
+        String version = "v1.2.0-x" + filler.repeat(1_000_000);
+        Progress refused =
+                install(
+                        new PackageOffer(
+                                version,
+                                good.url(),
+                                good.headers(),
+                                good.sha256(),
+                                good.signature()));
+        assertThat(refused.error()).contains("invalid version");
+        assertThat(host.installer().state().attempt()).as("after a restart").contains(refused);
+        clock.advance(Duration.ofMinutes(1));
+        assertThat(install("1.1.0", false)).isEqualTo(broken);
+    }
+
+    @Test
+    void theLargestMemoryCanBeReadAgain() throws IOException {
+        String error = "\1".repeat(5000);
+        Progress attempt = Progress.begin(PackageOffer.boundedVersion(error), "v1.0.0", START);
+        for (InstallStep step : InstallStep.values()) {
+            attempt = attempt.enter(step, START).fail(error, START);
+        }
+        attempt = attempt.end(new Outcome.Failed(error, false), START);
+        Memory memory = Memory.EMPTY;
+        for (int digit = 0; digit < 10; digit++) {
+            memory = memory.withFailure(Integer.toString(digit).repeat(64), attempt);
+        }
+        Path file = Files.writeString(folder.resolve("largest.json"), Json.write(memory.toValue()));
+        assertThat(Stored.read(file, Memory::of)).contains(memory);
     }
 
     @Test
