@@ -4127,7 +4127,7 @@ components:
         latestEnd:
           type: string
           format: date-time
-          description: If every agent takes the maximum time; absent when a person has to decide
+          description: If every agent takes the maximum time; absent when that depends on a person or another rollout
         because: {type: string, description: "Human-readable basis for the estimate"}
     RolloutCommit:
       type: object

@@ -18,6 +18,7 @@ public final class Estimates {
     private static final int MOST = 200;
 
     private final RolloutViews views;
+    private final RolloutStore rollouts;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<RolloutId, Known> known = new LinkedHashMap<>();
 
@@ -33,7 +34,8 @@ public final class Estimates {
         }
     }
 
-    public Estimates(RolloutViews views) {
+    public Estimates(RolloutViews views, RolloutStore rollouts) {
+        this.rollouts = rollouts;
         this.views = views;
     }
 
@@ -41,6 +43,25 @@ public final class Estimates {
      * @param view as for a tick
      */
     public Optional<Estimate> of(RolloutView view, Instant now) {
+        return alone(view, now)
+                .map(estimate ->
+                        estimate.latestEnd().isPresent() && mayGiveWay(view.rollout())
+                                ? estimate.openEnded(
+                                        "agents may have to wait for the fleet's other rollout")
+                                : estimate);
+    }
+
+    /** Not cached: the other rollout starts and finishes without changing this one. */
+    private boolean mayGiveWay(Rollout rollout) {
+        RolloutKind other =
+                rollout.change().kind() == RolloutKind.CONFIG
+                        ? RolloutKind.VERSION
+                        : RolloutKind.CONFIG;
+        return !Forecast.anywhere(rollout).isEmpty()
+                && rollouts.findLive(rollout.change().fleet(), other).isPresent();
+    }
+
+    private Optional<Estimate> alone(RolloutView view, Instant now) {
         Rollout rollout = view.rollout();
         Optional<Known> before = find(rollout.id());
         if (before.isPresent() && before.get().holds(rollout.state(), now)) {

@@ -7,10 +7,17 @@ import dev.myriarch.base.Value;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.rollout.EngineEvent.Answer;
 import dev.myriarch.rollout.pg.RolloutViewsPg;
+import dev.myriarch.testing.Await;
+import dev.myriarch.testing.WatchedDatabase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TwoRolloutsPgTest {
     private final FleetInDatabase fleet =
             new FleetInDatabase("healthWait: 1m\nofflineGracePeriod: 10s");
-    private final RolloutRunner runner = fleet.replica();
+    private final WatchedDatabase watched = new WatchedDatabase(fleet.database());
+    private final RolloutRunner runner = fleet.replica(watched);
     private final RolloutViewsPg views = new RolloutViewsPg(fleet.database());
     private final RolloutId version = runner.nextId();
 
@@ -86,6 +94,77 @@ final class TwoRolloutsPgTest {
     void aConfigurationDoesNotWaitForAnUpdateByHand() {
         assertThat(updateTwoFirst(3, "manual")).hasSize(2);
         assertThat(config().counts().inProgress()).isEqualTo(3);
+    }
+
+    @Test
+    void noLatestEndIsPromisedWhileAgentsMayHaveToGiveWay() {
+        Estimates estimates = new Estimates(views, fleet.rollouts());
+        planVersion(3, "webhook");
+        runner.tick();
+        assertThat(estimate(estimates, version).latestEnd()).isPresent();
+
+        runner.plan();
+        runner.tick();
+        Estimate waiting = estimate(estimates, version);
+        assertThat(waiting.earliestEnd()).isPresent();
+        assertThat(waiting.latestEnd()).isEmpty();
+        assertThat(waiting.because()).contains("other rollout");
+        assertThat(estimate(estimates, config().id()).latestEnd())
+                .as("all have started")
+                .isPresent();
+    }
+
+    @Test
+    void anExecutorCannotTakeAgentsThatATickHasFoundFree() throws Exception {
+        race(runner::tick, "version", () -> assertThat(ask(2)).isEmpty());
+        assertThat(config().counts().inProgress()).isEqualTo(3);
+    }
+
+    @Test
+    void aTickCannotTakeAgentsThatAnExecutorHasFoundFree() throws Exception {
+        race(() -> assertThat(ask(2)).hasSize(2), "config", runner::tick);
+        assertThat(config().counts().inProgress()).isEqualTo(1);
+    }
+
+    /**
+     * Lets {@code second} get as far as it can after {@code first} has looked at the rollout of the
+     * other kind, and before it writes.
+     */
+    private void race(Runnable first, String otherKind, Runnable second) throws Exception {
+        planVersion(3, "webhook");
+        runner.tick();
+        runner.plan();
+        FutureTask<Boolean> result = new FutureTask<>(second, true);
+        Thread rival = Thread.ofPlatform().unstarted(result);
+        AtomicBoolean hasLooked = new AtomicBoolean();
+        watched.setBefore(sql -> {
+            if (sql.contains("busy_elsewhere") && sql.contains("kind = '" + otherKind + "'")) {
+                hasLooked.set(true);
+            } else if (hasLooked.get() && sql.equals("BEGIN")) {
+                watched.setBefore(_ -> {});
+                rival.start();
+                Await.until(
+                        "the rival is done or locked out",
+                        Duration.ofSeconds(60),
+                        () -> result.isDone() || waitsForLock(rival));
+            }
+        });
+        first.run();
+        assertThat(rival.getState()).as("the race took place").isNotEqualTo(Thread.State.NEW);
+        result.get(60, TimeUnit.SECONDS);
+    }
+
+    private static boolean waitsForLock(Thread thread) {
+        Object blocker = LockSupport.getBlocker(thread);
+        return blocker != null && blocker.getClass().getEnclosingClass() == ReentrantLock.class;
+    }
+
+    private Estimate estimate(Estimates estimates, RolloutId id) {
+        return estimates.of(shown(id), fleet.clock().instant()).orElseThrow();
+    }
+
+    private RolloutView shown(RolloutId id) {
+        return views.shown(id, RolloutView.Surroundings.calm(Duration.ZERO)).orElseThrow();
     }
 
     private void planBoth(int agents, String executor) {
@@ -165,9 +244,7 @@ final class TwoRolloutsPgTest {
     }
 
     private List<Waiting> givingWay(RolloutId id) {
-        RolloutView view =
-                views.shown(id, RolloutView.Surroundings.calm(Duration.ZERO)).orElseThrow();
-        return RolloutWaiting.of(view, fleet.clock().instant()).targets().values().stream()
+        return RolloutWaiting.of(shown(id), fleet.clock().instant()).targets().values().stream()
                 .filter(waiting -> waiting.code() == Waiting.Code.OTHER_ROLLOUT)
                 .toList();
     }

@@ -84,7 +84,7 @@ public final class RolloutHandlers {
             Function<Set<String>, Map<String, String>> names) {
         this.rollouts = rollouts;
         this.views = views;
-        this.estimates = new Estimates(views);
+        this.estimates = new Estimates(views, rollouts);
         this.surroundings = surroundings;
         this.clock = clock;
         this.changes = changes;
