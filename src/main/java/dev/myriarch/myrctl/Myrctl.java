@@ -90,13 +90,13 @@ public final class Myrctl {
         return commandLine;
     }
 
-    /** Reading the annotations of a command takes time, so only what is asked for is wired. */
+    /**
+     * Reading the annotations of a command takes time, so only what is asked for is wired. After a
+     * leading option such as {@code --help}, all are needed.
+     */
     private static List<Subcommand> wanted(List<String> args) {
-        Optional<Subcommand> named =
-                args.stream()
-                        .filter(each -> !each.startsWith("-"))
-                        .findFirst()
-                        .flatMap(Subcommand::of);
+        Optional<Subcommand> named = args.stream().findFirst().flatMap(Subcommand::of);
+
         return named.map(List::of).orElse(Arrays.asList(Subcommand.values()));
     }
 

@@ -360,6 +360,7 @@ final class CommandsTest {
 
         assertThat(run.exitCode()).isEqualTo(0);
         GoldenFiles.check("myrctl/help/myrctl.text", run.out());
+        assertThat(CommandRun.in(folder, "--help", "plan").out()).isEqualTo(run.out());
         assertThat(CommandRun.in(folder, "--version").out()).startsWith("myrctl ");
     }
 }

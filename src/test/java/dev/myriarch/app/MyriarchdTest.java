@@ -1,0 +1,15 @@
+package dev.myriarch.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class MyriarchdTest {
+    @Test
+    void onlyTheFirstArgumentNarrowsTheCommands() {
+        assertThat(Myriarchd.commandLine("serve", "--help").getSubcommands())
+                .containsOnlyKeys("serve");
+        assertThat(Myriarchd.commandLine("--help", "serve").getSubcommands())
+                .containsKeys("serve", "migrate");
+    }
+}
