@@ -119,5 +119,7 @@ final class AgentsCapability implements Capability {
     public void start(JobRunner jobs) {
         jobs.start(Job.onLeader("gauges", GAUGES, gauges::refresh));
         jobs.start(Job.onLeader("agent-counts", COUNTS, counts::sumUp));
+        // Only the leader finds work, but its own jobs run in transactions.
+        jobs.start(Job.everywhere("agent-counts-vacuum", COUNTS, counts::vacuum));
     }
 }

@@ -166,6 +166,7 @@ final class ArtifactCapability implements Capability {
                 core.bus()
                         .subscribe(
                                 "artifacts",
+                                BusEvent::isRare,
                                 event -> {
                                     if (event instanceof BusEvent.GitopsSynced
                                             || event instanceof BusEvent.FleetVersionChanged) {

@@ -104,6 +104,7 @@ final class GitopsCapability implements Capability {
                 core.bus()
                         .subscribe(
                                 "gitops-requests",
+                                BusEvent::isRare,
                                 event -> {
                                     if (event instanceof BusEvent.GitopsPushed(String commit)) {
                                         awaited.await(commit, core.clock().instant());

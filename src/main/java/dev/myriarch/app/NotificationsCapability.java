@@ -112,6 +112,7 @@ final class NotificationsCapability implements Capability {
                 core.bus()
                         .subscribe(
                                 "notifications",
+                                BusEvent::isRare,
                                 event -> {
                                     if (event instanceof BusEvent.GitopsSynced) {
                                         look.runNow();

@@ -74,6 +74,7 @@ final class ReadOnlyCapability implements Capability {
                 core.bus()
                         .subscribe(
                                 "read-only",
+                                BusEvent::isRare,
                                 event -> {
                                     if (event instanceof BusEvent.ReadOnlyChanged) {
                                         read.runNow();

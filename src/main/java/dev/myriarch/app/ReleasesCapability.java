@@ -160,6 +160,7 @@ final class ReleasesCapability implements Capability {
                 core.bus()
                         .subscribe(
                                 "release-requests",
+                                BusEvent::isRare,
                                 event -> {
                                     if (event instanceof BusEvent.ReleasesRequested) {
                                         isAsked.set(true);

@@ -76,6 +76,7 @@ final class ReplicasCapability implements Capability {
                 core.bus()
                         .subscribe(
                                 "outages",
+                                BusEvent::isRare,
                                 event -> {
                                     if (event instanceof BusEvent.BusReconnected) {
                                         times.databaseWasAway();

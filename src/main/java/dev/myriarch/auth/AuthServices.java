@@ -43,7 +43,7 @@ public final class AuthServices implements AutoCloseable {
         programs = new ProgramLogin(stores.keyValues(), stores.sessions(), logins, random);
         requests = new RequestAuthenticator(sessions, apiTokens, limiter(settings, clock));
         this.enrollment = enrollment;
-        subscription = bus.subscribe("auth-caches", this::onEvent);
+        subscription = bus.subscribe("auth-caches", BusEvent::isRare, this::onEvent);
     }
 
     /** One each for passwords and tokens: a broken script must not lock people out. */

@@ -93,4 +93,11 @@ public sealed interface BusEvent {
      * caches reads again. Local, never sent.
      */
     record BusReconnected() implements BusEvent {}
+
+    /** False for the events of which a crowd of agents causes thousands a second. */
+    default boolean isRare() {
+        return !(this instanceof AgentStateChanged
+                || this instanceof DesiredStateChanged
+                || this instanceof AssignmentChanged);
+    }
 }

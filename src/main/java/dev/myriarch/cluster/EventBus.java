@@ -1,6 +1,7 @@
 package dev.myriarch.cluster;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Cluster-wide events. Thread-safe. */
 public interface EventBus {
@@ -15,6 +16,22 @@ public interface EventBus {
      * @param name for metrics and logs, lower-case words joined by a dash
      */
     Subscription subscribe(String name, Consumer<BusEvent> consumer);
+
+    /**
+     * The same for some events only; a bus need not wake the subscriber for the others.
+     *
+     * @param wanted may be asked on the thread that publishes
+     */
+    default Subscription subscribe(
+            String name, Predicate<BusEvent> wanted, Consumer<BusEvent> consumer) {
+        return subscribe(
+                name,
+                event -> {
+                    if (wanted.test(event)) {
+                        consumer.accept(event);
+                    }
+                });
+    }
 
     /** Closing ends the delivery; the consumer is not called any more once it returned. */
     interface Subscription extends AutoCloseable {

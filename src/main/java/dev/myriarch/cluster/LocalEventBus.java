@@ -9,6 +9,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Events inside one process, for a single replica and for tests. Thread-safe. */
 public final class LocalEventBus implements EventBus, AutoCloseable {
@@ -29,7 +30,7 @@ public final class LocalEventBus implements EventBus, AutoCloseable {
     public void publish(BusEvent event) {
         Optional<BusEvent> element = Optional.of(event);
         for (LocalSubscription subscription : subscriptions) {
-            if (!subscription.queue.offer(element)) {
+            if (subscription.wanted.test(event) && !subscription.queue.offer(element)) {
                 dropped.accept(subscription.name);
                 subscription.miss();
             }
@@ -38,7 +39,13 @@ public final class LocalEventBus implements EventBus, AutoCloseable {
 
     @Override
     public Subscription subscribe(String name, Consumer<BusEvent> consumer) {
-        LocalSubscription subscription = new LocalSubscription(name, consumer);
+        return subscribe(name, _ -> true, consumer);
+    }
+
+    @Override
+    public Subscription subscribe(
+            String name, Predicate<BusEvent> wanted, Consumer<BusEvent> consumer) {
+        LocalSubscription subscription = new LocalSubscription(name, wanted, consumer);
         subscriptions.add(subscription);
         return subscription;
     }
@@ -51,6 +58,7 @@ public final class LocalEventBus implements EventBus, AutoCloseable {
 
     private final class LocalSubscription implements Subscription {
         private final String name;
+        private final Predicate<BusEvent> wanted;
         private final Consumer<BusEvent> consumer;
 
         /** An empty element only wakes the thread up. */
@@ -60,8 +68,9 @@ public final class LocalEventBus implements EventBus, AutoCloseable {
         private volatile boolean missed;
         private volatile boolean closed;
 
-        LocalSubscription(String name, Consumer<BusEvent> consumer) {
+        LocalSubscription(String name, Predicate<BusEvent> wanted, Consumer<BusEvent> consumer) {
             this.name = name;
+            this.wanted = wanted;
             this.consumer = consumer;
             this.thread =
                     Thread.ofVirtual()

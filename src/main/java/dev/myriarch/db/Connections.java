@@ -18,6 +18,15 @@ final class Connections {
     /** The driver reads zero as unlimited. */
     static final Duration UNLIMITED = Duration.ZERO;
 
+    /**
+     * For the session and not for columns, so that a dump also restores on a server without LZ4.
+     */
+    private static final String FAST_COMPRESSION =
+            """
+            SELECT set_config(name, 'lz4', false) FROM pg_settings
+            WHERE name = 'default_toast_compression' AND 'lz4' = ANY (enumvals)
+            """;
+
     private final DatabaseUrl url;
     private final String applicationName;
     private final Duration connectTimeout;
@@ -146,6 +155,7 @@ final class Connections {
                                     "SET %s = %d"
                                             .formatted(limit.getKey(), limit.getValue().toMillis()))
                             .collect(Collectors.joining("; ")));
+            statement.execute(FAST_COMPRESSION);
             long network =
                     statementTimeout.isZero() ? 0 : statementTimeout.plus(networkGrace).toMillis();
             connection.setNetworkTimeout(Runnable::run, Math.toIntExact(network));

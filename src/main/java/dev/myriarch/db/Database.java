@@ -51,12 +51,10 @@ public interface Database extends Jdbc {
      */
     default int[] write(UUID about, List<Write> writes) {
         if (writes.size() == 1) {
-            return new int[] {update(writes.getFirst().sql(), writes.getFirst().binder())};
+            return new int[] {writes.getFirst().run(this)};
         }
-        return inTransaction(transaction ->
-                writes.stream()
-                        .mapToInt(write -> transaction.update(write.sql(), write.binder()))
-                        .toArray());
+        return inTransaction(
+                transaction -> writes.stream().mapToInt(write -> write.run(transaction)).toArray());
     }
 
     /**

@@ -3,8 +3,11 @@ package dev.myriarch.db;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -19,7 +22,7 @@ import java.util.function.Function;
  */
 public final class GroupedDatabase extends ForwardingDatabase {
     /** Transactions at the same time; what is about one thing always takes the same lane. */
-    private static final int LANES = 4;
+    private static final int LANES = 2;
 
     /** More than a replica has agents; each of them waits for one write at a time. */
     private static final int MOST_WAITING = 20_000;
@@ -112,7 +115,7 @@ public final class GroupedDatabase extends ForwardingDatabase {
         for (Optional<String> sql = next(sorted); sql.isPresent(); sql = next(sorted)) {
             String statement = sql.get();
             List<Progress> now = sorted.stream().filter(one -> one.isNext(statement)).toList();
-            int[] hits = jdbc.batch(statement, now.stream().map(Progress::binder).toList());
+            int[] hits = runAll(jdbc, now.stream().map(Progress::write).toList());
             for (int i = 0; i < hits.length; i++) {
                 now.get(i).advance(hits[i]);
             }
@@ -120,15 +123,29 @@ public final class GroupedDatabase extends ForwardingDatabase {
         return all.stream().<Combiner.Outcome<int[]>>map(Progress::outcome).toList();
     }
 
+    private static int[] runAll(Jdbc jdbc, List<Write> alike) {
+        return switch (alike.getFirst()) {
+            case Write.Single first ->
+                    jdbc.batch(
+                            first.sql(),
+                            alike.stream().map(each -> ((Write.Single) each).binder()).toList());
+            case Write.Shared _ -> {
+                List<Write.Shared> rows = alike.stream().map(Write.Shared.class::cast).toList();
+                Set<UUID> hit = Write.Shared.runAll(jdbc, rows);
+                yield rows.stream().mapToInt(row -> hit.contains(row.id()) ? 1 : 0).toArray();
+            }
+        };
+    }
+
     /** The statement that the fewest units need again later, so that most of them share it. */
     private static Optional<String> next(List<Progress> all) {
-        return all.stream()
-                .filter(one -> !one.isDone())
+        List<Progress> open = all.stream().filter(one -> !one.isDone()).toList();
+        Map<String, Integer> later = new HashMap<>();
+        open.forEach(
+                one -> one.later().forEach(write -> later.merge(write.sql(), 1, Integer::sum)));
+        return open.stream()
                 .map(Progress::sql)
-                .distinct()
-                .min(
-                        Comparator.comparingLong(
-                                sql -> all.stream().filter(one -> one.needsLater(sql)).count()));
+                .min(Comparator.comparingInt(sql -> later.getOrDefault(sql, 0)));
     }
 
     /** How far a unit is. Confined to a transaction. */
@@ -154,18 +171,16 @@ public final class GroupedDatabase extends ForwardingDatabase {
             return unit.writes().get(next).sql();
         }
 
-        Jdbc.Binder binder() {
-            return unit.writes().get(next).binder();
+        Write write() {
+            return unit.writes().get(next);
         }
 
         boolean isNext(String sql) {
             return !isDone() && sql().equals(sql);
         }
 
-        boolean needsLater(String sql) {
-            return unit.writes().stream()
-                    .skip(next + 1L)
-                    .anyMatch(write -> write.sql().equals(sql));
+        List<Write> later() {
+            return unit.writes().subList(next + 1, hits.length);
         }
 
         void advance(int hit) {

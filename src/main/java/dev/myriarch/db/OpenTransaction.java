@@ -90,7 +90,7 @@ final class OpenTransaction extends ForwardingDatabase {
     /** All or none even without a part of their own: a failed statement fails the transaction. */
     @Override
     public int[] write(UUID about, List<Write> writes) {
-        return writes.stream().mapToInt(write -> update(write.sql(), write.binder())).toArray();
+        return writes.stream().mapToInt(write -> write.run(this)).toArray();
     }
 
     @Override

@@ -44,12 +44,31 @@ public final class StoredText {
 
     /** JSON text of a value, all keys and texts cleaned. */
     public static String json(Value value) {
-        return Json.write(clean(value));
+        return Json.write(isClean(value) ? value : clean(value));
     }
 
     /** JSON text of a map of texts. */
     public static String json(Map<String, String> texts) {
         return json(Value.ofTexts(texts));
+    }
+
+    /** Nearly every value is, and is not copied then. */
+    private static boolean isClean(Value value) {
+        return switch (value) {
+            case Value.Text(String text) -> firstBad(text) < 0;
+            case Value.Sequence(List<Value> elements) ->
+                    elements.stream().allMatch(StoredText::isClean);
+            case Value.Mapping(Map<String, Value> entries) -> {
+                for (Map.Entry<String, Value> entry : entries.entrySet()) {
+                    if (firstBad(entry.getKey()) >= 0 || !isClean(entry.getValue())) {
+                        yield false;
+                    }
+                }
+                yield true;
+            }
+            case Value.Decimal(double number) -> Double.isFinite(number);
+            case Value.Int _, Value.Bool _, Value.Null _ -> true;
+        };
     }
 
     private static Value clean(Value value) {

@@ -65,6 +65,7 @@ public final class ActiveSnapshot {
     public EventBus.Subscription follow(EventBus bus) {
         return bus.subscribe(
                 "active-snapshot",
+                BusEvent::isRare,
                 event -> {
                     if ((event instanceof BusEvent.GitopsSynced(_, boolean applied) && applied)
                             || event instanceof BusEvent.BusReconnected) {

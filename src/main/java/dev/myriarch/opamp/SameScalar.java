@@ -61,6 +61,12 @@ final class SameScalar {
     }
 
     private static boolean isSameNumber(String own, String other) {
+        // An exception costs more than the whole comparison, and most texts are names.
+        if (own.isEmpty()
+                || Character.isLetter(own.charAt(0))
+                || Character.isLetter(own.charAt(own.length() - 1))) {
+            return false;
+        }
         try {
             return new BigDecimal(own).compareTo(new BigDecimal(other)) == 0;
         } catch (NumberFormatException noNumber) {

@@ -34,6 +34,7 @@ public final class SecretRedactor {
 
     private final DescribedPlace described;
     private final HarmlessTexts harmless = new HarmlessTexts();
+    private final CommonSections sections = new CommonSections();
 
     private SecretRedactor(Optional<Mac> hash, DescribedPlace described) {
         this.hash = hash;
@@ -85,7 +86,9 @@ public final class SecretRedactor {
         if (text.length() > MAX_CHARACTERS) {
             return new Redacted(HIDDEN, Optional.empty());
         }
-        Optional<Value> tree = ConfigText.parse(text).map(this::redactTree);
+        Optional<Value> tree =
+                sections.read(text, this::redactTree)
+                        .or(() -> ConfigText.parse(text).map(this::redactTree));
         return new Redacted(
                 tree.map(each -> new String(CanonicalYaml.write(each), StandardCharsets.UTF_8))
                         .orElseGet(() -> new LineRedaction(this).redact(text)),

@@ -43,6 +43,7 @@ public final class VersionTargets {
     public EventBus.Subscription follow(EventBus bus) {
         return bus.subscribe(
                 "version-targets",
+                BusEvent::isRare,
                 event -> {
                     if (event instanceof BusEvent.FleetVersionChanged
                             || event instanceof BusEvent.BusReconnected) {

@@ -51,15 +51,15 @@ final class GroupedDatabasePgTest {
     }
 
     private static Write insert(int number, int size) {
-        return new Write(INSERT, parameters -> parameters.uuid(id(number)).integer(size));
+        return new Write.Single(INSERT, parameters -> parameters.uuid(id(number)).integer(size));
     }
 
     private static Write grow(int number, int by) {
-        return new Write(GROW, parameters -> parameters.integer(by).uuid(id(number)));
+        return new Write.Single(GROW, parameters -> parameters.integer(by).uuid(id(number)));
     }
 
     private static Write note(int number, String text) {
-        return new Write(NOTE, parameters -> parameters.uuid(id(number)).text(text));
+        return new Write.Single(NOTE, parameters -> parameters.uuid(id(number)).text(text));
     }
 
     private List<String> notes() {
@@ -169,7 +169,7 @@ final class GroupedDatabasePgTest {
     @Test
     void aParameterThatCannotBeSetFailsItsUnitOnly() throws Exception {
         Write broken =
-                new Write(
+                new Write.Single(
                         INSERT,
                         _ -> {
                             throw new IllegalArgumentException("no such thing");
@@ -214,10 +214,10 @@ final class GroupedDatabasePgTest {
                 threads.submit(() ->
                         test.database()
                                 .inTransaction(jdbc -> {
-                                    int one = jdbc.update(GROW, grow(2, 10).binder());
+                                    int one = grow(2, 10).run(jdbc);
                                     locked.countDown();
                                     awaitOpen(waits);
-                                    return one + jdbc.update(GROW, grow(1, 10).binder());
+                                    return one + grow(1, 10).run(jdbc);
                                 }));
         locked.await();
         Future<int[]> own =

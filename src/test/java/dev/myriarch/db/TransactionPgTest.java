@@ -45,7 +45,7 @@ class TransactionPgTest {
         }
 
         private static Write insert(String name) {
-            return new Write(
+            return new Write.Single(
                     "INSERT INTO names (name) VALUES (?)", parameters -> parameters.text(name));
         }
     }

@@ -5,6 +5,7 @@ import dev.myriarch.db.Database;
 import dev.myriarch.db.Jdbc;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,14 +32,24 @@ public final class AgentCountsPg {
             SELECT unnest(rows) FROM (
               SELECT array_agg(ctid) AS rows FROM %2$s GROUP BY %1$s
               HAVING count(*) > 1) AS several))
-          RETURNING *)
-        INSERT INTO %2$s (%1$s, agents)
-        SELECT %1$s, sum(agents) FROM gone GROUP BY %1$s HAVING sum(agents) <> 0
+          RETURNING *),
+               summed AS (
+                 INSERT INTO %2$s (%1$s, agents)
+                 SELECT %1$s, sum(agents) FROM gone GROUP BY %1$s HAVING sum(agents) <> 0)
+               SELECT count(*) AS removed FROM gone
         """
                 .formatted(kind, table);
     }
 
+    /** Fewer removed rows between two calls of {@link #vacuum} are left to autovacuum. */
+    private static final int CROWD = 1000;
+
+    /** Truncating would wait for a lock of the whole table. */
+    private static final String VACUUM =
+            "VACUUM (SKIP_LOCKED, TRUNCATE false) agent_counts, agent_tallies, troubled_collectors";
+
     private final Database database;
+    private final AtomicLong removed = new AtomicLong();
 
     public AgentCountsPg(Database database) {
         this.database = database;
@@ -46,8 +57,24 @@ public final class AgentCountsPg {
 
     /** Puts the changes since the last time together; the counts stay what they are. */
     public void sumUp() {
-        int _ = database.update(summingUp("agent_counts", KIND), Jdbc.Binder.NONE);
-        int _ = database.update(summingUp("agent_tallies", "subject, key"), Jdbc.Binder.NONE);
+        sumUp(summingUp("agent_counts", KIND));
+        sumUp(summingUp("agent_tallies", "subject, key"));
+    }
+
+    private void sumUp(String sql) {
+        database.one(sql, Jdbc.Binder.NONE, row -> row.bigint("removed"))
+                .ifPresent(removed::addAndGet);
+    }
+
+    /**
+     * Makes room for new rows where a crowd's were summed up. Autovacuum comes once a minute at
+     * best, and until then every count would scan hundreds of thousands of dead rows. Not in a
+     * transaction.
+     */
+    public void vacuum() {
+        if (removed.getAndSet(0) >= CROWD) {
+            int _ = database.update(VACUUM, Jdbc.Binder.NONE);
+        }
     }
 
     /**

@@ -1,12 +1,15 @@
 package dev.myriarch.agent.pg;
 
-import dev.myriarch.agent.ShortCause;
-
 /** The statements of {@link AgentStorePg}. */
 final class AgentSql {
     static final String FIND = "SELECT " + AgentRow.COLUMNS + " FROM agents WHERE id = ?";
 
-    private static final String THESE = " FROM agents WHERE id = ANY (?)";
+    /** Each by its key. The subquery hides how many they are, so that one plan is kept for all. */
+    private static final String THESE =
+            """
+             FROM unnest((SELECT ?::uuid[])) AS wanted (key)
+            CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.key LIMIT 1) AS agents
+            """;
 
     static final String FIND_ALL = "SELECT " + AgentRow.COLUMNS + THESE;
 
@@ -47,6 +50,9 @@ final class AgentSql {
 
     /** Goes behind a change of an agent, or of one that is there already. */
     static final String IF_HELD = " AND (connection_id IS NULL OR connection_id = ?)";
+
+    /** The same for given rows. Without a holder, or without a connection, anybody may write. */
+    static final String HELD = "(agents.connection_id = given.holder) IS NOT FALSE";
 
     static final String DESCRIBE_IF_HELD =
             DESCRIBE + "WHERE agents.connection_id IS NULL OR agents.connection_id = ?";
@@ -123,37 +129,8 @@ final class AgentSql {
             SELECT id FROM agents WHERE id = ANY (ARRAY(SELECT id FROM seen WHERE is_back IS NULL))
             """;
 
-    /** A collector that crashes again and again keeps its reason while it starts once more. */
-    static final String HEALTH =
-            """
-            UPDATE agents SET healthy = ?, health = ?::jsonb,
-              health_cause = COALESCE(NULLIF(?, '%1$s'), NULLIF(health_cause, ''), '%1$s'),
-              update_state = ?, health_at = ?, updated_at = ?
-            WHERE id = ?
-            """
-                    .formatted(ShortCause.STARTING);
-
-    static final String POINT_EFFECTIVE =
-            """
-            UPDATE agents SET effective_config_hash = ?, effective_config_at = ?, updated_at = ?
-            WHERE id = ? AND kind <> 'bridge'
-            """;
-
     static final String EFFECTIVE =
             "SELECT hash, body, content_type FROM effective_configs WHERE hash = ?";
-
-    static final String REMOTE_CONFIG =
-            """
-            UPDATE agents SET remote_config_hash = ?, remote_config_status = ?,
-              remote_config_error = ?, config_cause = ?, remote_config_at = ?, updated_at = ?
-            WHERE id = ?
-            """;
-
-    static final String POINT_COMPONENTS =
-            """
-            UPDATE agents SET components_reported = ?, components_hash = ?, updated_at = ?
-            WHERE id = ?
-            """;
 
     static final String COMPONENTS = "SELECT components FROM component_sets WHERE hash = ?";
 
@@ -212,13 +189,6 @@ final class AgentSql {
             WHERE id = ?
             """;
 
-    static final String STORE_PROOF =
-            """
-            UPDATE agents SET config_proof = ?, config_proof_offer = ?, config_proof_report = ?,
-              config_proof_paths = ?::jsonb
-            WHERE id = ? AND effective_config_hash = ?
-            """;
-
     static final String REBIND =
             """
             UPDATE agents SET credential = ?, token_labels = ?::jsonb, updated_at = ?
@@ -238,19 +208,6 @@ final class AgentSql {
             UPDATE agents SET conflict_at = NULL, conflict_count = 0, conflict_reason = ''
             WHERE id = ANY (ARRAY(SELECT id FROM agents WHERE conflict_at < ? LIMIT 2000 FOR UPDATE SKIP LOCKED))
             RETURNING id
-            """;
-
-    static final String ADD_EVENT =
-            """
-            INSERT INTO agent_events (agent_id, at, type, severity, text, details)
-            SELECT ?, ?, ?, ?, ?, ?::jsonb WHERE EXISTS (SELECT 1 FROM agents WHERE id = ?)
-            """;
-
-    static final String ADD_EVENT_IF_HELD =
-            """
-            INSERT INTO agent_events (agent_id, at, type, severity, text, details)
-            SELECT ?, ?, ?, ?, ?, ?::jsonb WHERE EXISTS (SELECT 1 FROM agents WHERE id = ?
-              AND (connection_id IS NULL OR connection_id = ?))
             """;
 
     static final String EVENTS =

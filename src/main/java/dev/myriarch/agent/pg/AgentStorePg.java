@@ -15,6 +15,7 @@ import dev.myriarch.agent.SharedTrouble;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Combiner;
 import dev.myriarch.db.Database;
+import dev.myriarch.db.GivenRow;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Row;
 import dev.myriarch.db.StoredText;
@@ -108,7 +109,7 @@ public final class AgentStorePg implements AgentStore {
         if (ids.isEmpty()) {
             return List.of();
         }
-        List<UUID> uuids = ids.stream().map(AgentId::uuid).toList();
+        List<UUID> uuids = ids.stream().map(AgentId::uuid).distinct().toList();
         return database.list(sql, parameters -> parameters.uuids(uuids), AgentRow::read);
     }
 
@@ -189,7 +190,7 @@ public final class AgentStorePg implements AgentStore {
     public boolean disconnect(AgentId id, Holder holder, Disconnection end, Instant now) {
         List<Write> writes = new ArrayList<>();
         writes.add(
-                new Write(
+                new Write.Single(
                         AgentSql.OFFLINE,
                         parameters ->
                                 parameters
@@ -202,7 +203,7 @@ public final class AgentStorePg implements AgentStore {
                                         .text(holder.replica())
                                         .uuid(holder.connection().orElse(null))));
         for (AgentEvent event : end.events()) {
-            writes.add(EventOfChange.write(event));
+            writes.add(EventWrites.ofChange(event));
         }
         return database.write(id.uuid(), writes)[0] == 1;
     }
@@ -244,7 +245,7 @@ public final class AgentStorePg implements AgentStore {
                                                     .instant(before)
                                                     .uuids(piece),
                                     AgentStorePg::id);
-                    EventOfChange.addAll(jdbc, stale.stream().map(event).toList());
+                    EventWrites.addOfChanges(jdbc, stale.stream().map(event).toList());
                     return stale;
                 });
     }
@@ -362,17 +363,13 @@ public final class AgentStorePg implements AgentStore {
 
     @Override
     public boolean storeProof(AgentId id, ConfigProof proof) {
-        return hit(
-                id,
-                AgentSql.STORE_PROOF,
-                parameters ->
-                        parameters
-                                .text(proof.result().text())
-                                .text(proof.offer().hex())
-                                .text(proof.report().hex())
-                                .json(StoredText.json(ProofJson.write(proof)))
-                                .uuid(id.uuid())
-                                .text(proof.report().hex()));
+        GivenRow row =
+                new GivenRow(id.uuid())
+                        .text("config_proof", proof.result().text())
+                        .text("config_proof_offer", proof.offer().hex())
+                        .text("config_proof_report", proof.report().hex())
+                        .value("config_proof_paths", ProofJson.write(proof));
+        return database.write(id.uuid(), List.of(row.in(ReportSql.STORE)))[0] == 1;
     }
 
     @Override
@@ -390,9 +387,7 @@ public final class AgentStorePg implements AgentStore {
     @Override
     public void addEvent(AgentEvent event) {
         // No hit means that the agent was deleted meanwhile, and its events with it.
-        database.write(
-                event.agent().uuid(),
-                List.of(new Write(AgentSql.ADD_EVENT, AgentWrites.event(event))));
+        database.write(event.agent().uuid(), List.of(EventWrites.of(event, Optional.empty())));
     }
 
     @Override
@@ -413,7 +408,7 @@ public final class AgentStorePg implements AgentStore {
     }
 
     private boolean hit(AgentId id, String sql, Jdbc.Binder binder) {
-        return database.write(id.uuid(), List.of(new Write(sql, binder)))[0] == 1;
+        return database.write(id.uuid(), List.of(new Write.Single(sql, binder)))[0] == 1;
     }
 
     /** In a transaction, because that is repeated when it meets another one that has many rows. */

@@ -3,11 +3,13 @@ package dev.myriarch.agent.pg;
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.Description;
+import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.ReportedFields;
 import dev.myriarch.agent.ShortCause;
 import dev.myriarch.agent.UpdateAttempt;
 import dev.myriarch.agent.UpdateAttempts;
 import dev.myriarch.base.Value;
+import dev.myriarch.db.GivenRow;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Parameters;
 import dev.myriarch.db.StoredText;
@@ -34,6 +36,14 @@ final class AgentWrites {
     /** Of each statement, whether no hit means that the agent is gone. */
     private final List<Boolean> needed = new ArrayList<>();
 
+    /** What the agent reported, which is one update of its row. */
+    private Optional<GivenRow> report = Optional.empty();
+
+    private final List<Write> events = new ArrayList<>();
+
+    /** Stored last: a crowd reports the same content, and its row is locked until the commit. */
+    private final List<Write> contents = new ArrayList<>();
+
     private AgentWrites(AgentId id, Optional<UUID> connection, Instant now) {
         this.id = id;
         this.connection = connection;
@@ -47,6 +57,9 @@ final class AgentWrites {
             AgentId id, Optional<UUID> connection, List<AgentWrite> changes, Instant now) {
         AgentWrites all = new AgentWrites(id, connection, now);
         changes.forEach(all::add);
+        all.report.ifPresent(row -> all.add(row.in(ReportSql.STORE), true));
+        all.events.forEach(event -> all.add(event, false));
+        all.contents.forEach(content -> all.add(content, false));
         return all;
     }
 
@@ -75,14 +88,14 @@ final class AgentWrites {
             // The new connection takes the agent from any other.
             case AgentWrite.Online online -> add(AgentSql.ONLINE, true, online(online));
             case AgentWrite.Capabilities(long capabilities) ->
-                    need(
+                    change(
                             AgentSql.CAPABILITIES,
+                            true,
                             parameters ->
                                     parameters.bigint(capabilities).instant(now).uuid(id.uuid()));
-            case AgentWrite.Health(boolean healthy, Value tree) ->
-                    need(AgentSql.HEALTH, health(healthy, tree));
+            case AgentWrite.Health(boolean healthy, Value tree) -> health(healthy, tree);
             case AgentWrite.EffectiveConfig effective -> effective(effective);
-            case AgentWrite.RemoteConfig remote -> need(AgentSql.REMOTE_CONFIG, status(remote));
+            case AgentWrite.RemoteConfig remote -> status(remote.status());
             // No hit of these three: something else is desired meanwhile.
             case AgentWrite.Offered(ConfigHash hash) ->
                     change(
@@ -102,19 +115,21 @@ final class AgentWrites {
                             parameters -> parameters.uuid(id.uuid()).text(hash.hex()));
             case AgentWrite.Components components -> components(components);
             case AgentWrite.Fields(ReportedFields fields) ->
-                    need(
-                            ReportedColumns.update(fields),
-                            parameters -> {
-                                ReportedColumns.bind(parameters, fields, now);
-                                parameters.instant(now).uuid(id.uuid());
-                            });
+                    ReportedColumns.put(report(), fields, now);
             case AgentWrite.Event(AgentEvent event) ->
-                    held(AgentSql.ADD_EVENT, AgentSql.ADD_EVENT_IF_HELD, false, event(event));
+                    events.add(EventWrites.of(event, connection));
         }
     }
 
-    private void need(String sql, Jdbc.Binder binder) {
-        change(sql, true, binder);
+    private GivenRow report() {
+        if (report.isEmpty()) {
+            report = Optional.of(heldRow().instant("updated_at", now));
+        }
+        return report.get();
+    }
+
+    private GivenRow heldRow() {
+        return new GivenRow(id.uuid()).text("holder", connection.map(UUID::toString));
     }
 
     /** A change of the row, which ends with its condition. */
@@ -140,7 +155,11 @@ final class AgentWrites {
     }
 
     private void add(String sql, boolean isNeeded, Jdbc.Binder binder) {
-        writes.add(new Write(sql, binder));
+        add(new Write.Single(sql, binder), isNeeded);
+    }
+
+    private void add(Write write, boolean isNeeded) {
+        writes.add(write);
         needed.add(isNeeded);
     }
 
@@ -207,20 +226,16 @@ final class AgentWrites {
                         .uuid(id.uuid());
     }
 
-    private Jdbc.Binder health(boolean healthy, Value tree) {
+    private void health(boolean healthy, Value tree) {
         Optional<UpdateAttempt> update = UpdateAttempts.of(tree);
         String cause =
                 update.map(attempt -> ShortCause.of(attempt.error()))
                         .orElseGet(() -> healthy ? "" : ShortCause.ofHealth(tree));
-        return parameters ->
-                parameters
-                        .bool(healthy)
-                        .json(StoredText.json(tree))
-                        .text(StoredText.of(cause))
-                        .text(update.map(AgentWrites::updateState).orElse(""))
-                        .instant(now)
-                        .instant(now)
-                        .uuid(id.uuid());
+        report().value("healthy", Value.of(healthy))
+                .value("health", tree)
+                .text("health_cause", cause)
+                .text("update_state", update.map(AgentWrites::updateState).orElse(""))
+                .instant("health_at", now);
     }
 
     private static String updateState(UpdateAttempt update) {
@@ -228,54 +243,38 @@ final class AgentWrites {
     }
 
     private void effective(AgentWrite.EffectiveConfig config) {
-        change(ReplacedContent.EFFECTIVE_CONFIG, false, ReplacedContent.of(id));
-        add(
-                ReplacedContent.PUT_EFFECTIVE_CONFIG,
-                false,
-                parameters ->
-                        parameters
-                                .text(config.hash().hex())
-                                .bytes(config.body())
-                                .text(StoredText.of(config.contentType()))
-                                .instant(now));
-        need(
-                AgentSql.POINT_EFFECTIVE,
-                parameters ->
-                        parameters
-                                .text(config.hash().hex())
-                                .instant(now)
-                                .instant(now)
-                                .uuid(id.uuid()));
+        add(heldRow().in(ReplacedContent.EFFECTIVE_CONFIG), false);
+        contents.add(
+                new Write.Single(
+                        ReplacedContent.PUT_EFFECTIVE_CONFIG,
+                        parameters ->
+                                parameters
+                                        .text(config.hash().hex())
+                                        .bytes(config.body())
+                                        .text(StoredText.of(config.contentType()))
+                                        .instant(now)));
+        report().text("effective_config_hash", config.hash().hex())
+                .instant("effective_config_at", now);
     }
 
-    private Jdbc.Binder status(AgentWrite.RemoteConfig remote) {
-        return parameters ->
-                parameters
-                        .text(remote.status().hash().map(ConfigHash::hex).orElse(null))
-                        .text(remote.status().status().text())
-                        .text(StoredText.of(remote.status().error()))
-                        .text(StoredText.of(ShortCause.of(remote.status().error())))
-                        .instant(remote.status().at())
-                        .instant(remote.status().at())
-                        .uuid(id.uuid());
+    private void status(Reported.RemoteConfig status) {
+        report().value("remote_config_hash", ReportSql.nullable(status.hash().map(ConfigHash::hex)))
+                .text("remote_config_status", status.status().text())
+                .text("remote_config_error", status.error())
+                .text("config_cause", ShortCause.of(status.error()))
+                .instant("remote_config_at", status.at());
     }
 
     private void components(AgentWrite.Components reported) {
         String json = componentsJson(reported.components());
         ConfigHash set = ConfigHash.of(json.getBytes(StandardCharsets.UTF_8));
-        change(ReplacedContent.COMPONENTS, false, ReplacedContent.of(id));
-        add(
-                ReplacedContent.PUT_COMPONENTS,
-                false,
-                parameters -> parameters.text(set.hex()).json(json).instant(now));
-        need(
-                AgentSql.POINT_COMPONENTS,
-                parameters ->
-                        parameters
-                                .text(reported.reported().hex())
-                                .text(set.hex())
-                                .instant(now)
-                                .uuid(id.uuid()));
+        add(heldRow().in(ReplacedContent.COMPONENTS), false);
+        contents.add(
+                new Write.Single(
+                        ReplacedContent.PUT_COMPONENTS,
+                        parameters -> parameters.text(set.hex()).json(json).instant(now)));
+        report().text("components_reported", reported.reported().hex())
+                .text("components_hash", set.hex());
     }
 
     /** Sorted, so that equal sets are equal texts. */
@@ -284,17 +283,5 @@ final class AgentWrites {
         components.forEach(
                 (kind, types) -> kinds.put(kind, Value.ofTexts(types.stream().sorted().toList())));
         return StoredText.json(new Value.Mapping(kinds));
-    }
-
-    static Jdbc.Binder event(AgentEvent event) {
-        return parameters ->
-                parameters
-                        .uuid(event.agent().uuid())
-                        .instant(event.at())
-                        .text(event.type())
-                        .text(event.severity())
-                        .text(StoredText.of(event.text()))
-                        .json(StoredText.json(event.details()))
-                        .uuid(event.agent().uuid());
     }
 }

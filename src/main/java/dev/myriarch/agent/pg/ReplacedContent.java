@@ -1,7 +1,6 @@
 package dev.myriarch.agent.pg;
 
-import dev.myriarch.db.Jdbc;
-import dev.myriarch.domain.AgentId;
+import dev.myriarch.db.GivenRow;
 
 /**
  * Deletes what an agent reported before, when it reports something else and no other agent has it.
@@ -28,10 +27,6 @@ final class ReplacedContent {
 
     private ReplacedContent() {}
 
-    static Jdbc.Binder of(AgentId agent) {
-        return parameters -> parameters.uuid(agent.uuid()).uuid(agent.uuid());
-    }
-
     /** Parameters: hash, the values, now. */
     private static String put(String table, String columns, String values) {
         return """
@@ -47,18 +42,19 @@ final class ReplacedContent {
     private static String drop(String table, String column) {
         return """
         WITH last AS MATERIALIZED (
-          SELECT content.hash, content.xmin AS version
-          FROM agents JOIN %1$s content ON content.hash = agents.%2$s
-          WHERE agents.id = ? AND content.xmin <> pg_current_xact_id()::xid AND content.times_stored < %3$d
+          SELECT agents.id, content.hash, content.xmin AS version
+          FROM %4$s JOIN agents USING (id) JOIN %1$s content ON content.hash = agents.%2$s
+                 WHERE %5$s
+                   AND content.xmin <> pg_current_xact_id()::xid AND content.times_stored < %3$d
             AND NOT EXISTS (SELECT FROM agents other
               WHERE other.%2$s = content.hash AND other.id <> agents.id))
-        DELETE FROM %1$s USING agents
+        DELETE FROM %1$s
         WHERE hash IN (
           SELECT content.hash FROM %1$s content
           JOIN last ON last.hash = content.hash AND last.version = content.xmin
           FOR UPDATE OF content SKIP LOCKED)
-          AND agents.id = ?
+          RETURNING (SELECT id FROM last WHERE last.hash = %1$s.hash) AS id
         """
-                .formatted(table, column, COMMON);
+                .formatted(table, column, COMMON, GivenRow.table("holder uuid"), AgentSql.HELD);
     }
 }

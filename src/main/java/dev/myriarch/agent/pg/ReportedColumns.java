@@ -3,13 +3,13 @@ package dev.myriarch.agent.pg;
 import dev.myriarch.agent.ReportedField;
 import dev.myriarch.agent.ReportedField.Column;
 import dev.myriarch.agent.ReportedFields;
-import dev.myriarch.db.Parameters;
+import dev.myriarch.db.GivenRow;
 import dev.myriarch.db.Row;
-import dev.myriarch.db.StoredText;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The SQL of {@link ReportedField reported fields}, as each of them describes its columns. */
 final class ReportedColumns {
@@ -44,33 +44,35 @@ final class ReportedColumns {
         return value.map(present -> others.with(field, present)).orElse(others);
     }
 
-    /** Stores these fields; its parameters are those of {@link #bind}, the time and the id. */
-    static String update(ReportedFields fields) {
-        return fields.values().keySet().stream()
+    /** The columns of all fields, for the statement that stores them. */
+    static Stream<ReportSql.Column> stored() {
+        return ReportedField.ALL.stream()
                 .flatMap(field -> field.columns().stream())
                 .map(column ->
-                        column.name() + (column instanceof Column.Json<?> ? " = ?::jsonb" : " = ?"))
-                .collect(
-                        Collectors.joining(
-                                ", ", "UPDATE agents SET ", ", updated_at = ? WHERE id = ?"));
+                        switch (column) {
+                            case Column.Text<?> _ -> ReportSql.Column.nullable(column.name());
+                            case Column.Json<?> _ -> new ReportSql.Column(column.name(), "jsonb");
+                            case Column.StoredAt<?> _ ->
+                                    new ReportSql.Column(column.name(), "timestamptz");
+                        });
     }
 
-    static void bind(Parameters parameters, ReportedFields fields, Instant now) {
-        fields.values().keySet().forEach(field -> bind(parameters, field, fields, now));
+    static void put(GivenRow row, ReportedFields fields, Instant now) {
+        fields.values().keySet().forEach(field -> put(row, field, fields, now));
     }
 
-    private static <T> void bind(
-            Parameters parameters, ReportedField<T> field, ReportedFields fields, Instant now) {
+    private static <T> void put(
+            GivenRow row, ReportedField<T> field, ReportedFields fields, Instant now) {
         T value = fields.get(field).orElseThrow();
         for (Column<T> column : field.columns()) {
-            Parameters _ =
+            GivenRow _ =
                     switch (column) {
                         case Column.Text<T> text ->
-                                parameters.text(
-                                        text.of().apply(value).map(StoredText::of).orElse(null));
+                                row.value(
+                                        column.name(), ReportSql.nullable(text.of().apply(value)));
                         case Column.Json<T> json ->
-                                parameters.json(StoredText.json(json.of().apply(value)));
-                        case Column.StoredAt<T> _ -> parameters.instant(now);
+                                row.value(column.name(), json.of().apply(value));
+                        case Column.StoredAt<T> _ -> row.instant(column.name(), now);
                     };
         }
     }

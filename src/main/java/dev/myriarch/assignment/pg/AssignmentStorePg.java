@@ -2,17 +2,17 @@ package dev.myriarch.assignment.pg;
 
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.Assignment;
-import dev.myriarch.agent.pg.EventOfChange;
+import dev.myriarch.agent.pg.EventWrites;
 import dev.myriarch.assignment.AssignmentChange;
 import dev.myriarch.assignment.AssignmentStore;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Database;
 import dev.myriarch.db.DatabaseException;
+import dev.myriarch.db.GivenRow;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Write;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
-import dev.myriarch.json.Json;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
@@ -20,9 +20,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** The assignment columns of {@code agents} in PostgreSQL. Thread-safe. */
 public final class AssignmentStorePg implements AssignmentStore {
@@ -31,29 +31,35 @@ public final class AssignmentStorePg implements AssignmentStore {
     private static final String COMPARE_AND_SET =
             """
             UPDATE agents
-            SET labels = ?,
-                fleet_name = ?,
-                assigned_config_hash = ?,
-                desired_config_hash = ?,
-                desired_fleet = ?,
-                failed_config_hash = CASE
-                  WHEN desired_config_hash IS NOT DISTINCT FROM ? THEN failed_config_hash
-                END,
-                failures_count_from = CASE
-                  WHEN desired_config_hash IS NOT DISTINCT FROM ? THEN failures_count_from
-                  ELSE ?
-                END,
-                target_version = ?,
-                assignment_error = ?,
-                assigned_at = ?,
-                updated_at = ?
-            WHERE id = ?
-              AND fleet_name IS NOT DISTINCT FROM ?
-              AND assigned_config_hash IS NOT DISTINCT FROM ?
-              AND desired_config_hash IS NOT DISTINCT FROM ?
-              AND target_version IS NOT DISTINCT FROM ?
-              AND assignment_error = ?
-            """;
+            SET labels = given.labels,
+              fleet_name = given.fleet,
+              assigned_config_hash = given.assigned,
+              desired_config_hash = given.desired,
+              desired_fleet = given.desired_fleet,
+              failed_config_hash = CASE
+                WHEN desired_config_hash IS NOT DISTINCT FROM given.desired THEN failed_config_hash
+              END,
+              failures_count_from = CASE
+                WHEN desired_config_hash IS NOT DISTINCT FROM given.desired THEN failures_count_from
+                ELSE given.at
+              END,
+              target_version = given.version,
+              assignment_error = given.error,
+              assigned_at = given.at,
+              updated_at = given.at
+            FROM %s
+            WHERE agents.id = given.id
+              AND (fleet_name, assigned_config_hash, desired_config_hash, target_version, assignment_error)
+                IS NOT DISTINCT FROM (old_fleet, old_assigned, old_desired, old_version, old_error)
+            RETURNING agents.id
+            """
+                    .formatted(
+                            GivenRow.table(
+                                    """
+                                    labels jsonb, fleet text, assigned text, desired text, desired_fleet text,
+                                    version text, error text, at timestamptz, old_fleet text, old_assigned text,
+                                    old_desired text, old_version text, old_error text
+                                    """));
 
     private final Database database;
 
@@ -69,8 +75,8 @@ public final class AssignmentStorePg implements AssignmentStore {
     @Override
     public boolean compareAndSet(Swap swap, Instant now) {
         List<Write> writes = new ArrayList<>();
-        writes.add(new Write(COMPARE_AND_SET, binder(swap, now)));
-        swap.events().forEach(event -> writes.add(EventOfChange.write(event)));
+        writes.add(write(swap, now));
+        swap.events().forEach(event -> writes.add(EventWrites.ofChange(event)));
         return database.write(swap.id().uuid(), writes)[0] == 1;
     }
 
@@ -90,21 +96,15 @@ public final class AssignmentStorePg implements AssignmentStore {
     }
 
     private Set<AgentId> swapAll(List<Swap> swaps, Instant now) {
-        List<Jdbc.Binder> binders = swaps.stream().map(swap -> binder(swap, now)).toList();
+        List<Write.Shared> writes = swaps.stream().map(swap -> write(swap, now)).toList();
         List<AgentEvent> events = swaps.stream().flatMap(swap -> swap.events().stream()).toList();
-        int[] hits =
+        Set<UUID> stored =
                 database.inTransaction(jdbc -> {
-                    int[] swapped = jdbc.batch(COMPARE_AND_SET, binders);
-                    EventOfChange.addAll(jdbc, events);
+                    Set<UUID> swapped = Write.Shared.runAll(jdbc, writes);
+                    EventWrites.addOfChanges(jdbc, events);
                     return swapped;
                 });
-        Set<AgentId> stored = new HashSet<>();
-        for (int i = 0; i < hits.length; i++) {
-            if (hits[i] == 1) {
-                stored.add(swaps.get(i).id());
-            }
-        }
-        return stored;
+        return stored.stream().map(AgentId::new).collect(Collectors.toSet());
     }
 
     private Set<AgentId> swapEach(List<Swap> swaps, Instant now) {
@@ -124,32 +124,23 @@ public final class AssignmentStorePg implements AssignmentStore {
         return stored;
     }
 
-    private static Jdbc.Binder binder(Swap swap, Instant now) {
+    private static Write.Shared write(Swap swap, Instant now) {
         AssignmentChange change = swap.change();
         Assignment expected = swap.expected();
-        return parameters ->
-                parameters
-                        .json(Json.write(Value.ofTexts(change.labels())))
-                        .text(change.fleet().orElse(null))
-                        .text(hex(change.assigned()))
-                        .text(hex(change.desired()))
-                        .text(change.desiredFleet().orElse(null))
-                        .text(hex(change.desired()))
-                        .text(hex(change.desired()))
-                        .instant(now)
-                        .text(change.targetVersion().orElse(null))
-                        .text(change.error())
-                        .instant(now)
-                        .instant(now)
-                        .uuid(swap.id().uuid())
-                        .text(expected.fleet().orElse(null))
-                        .text(hex(expected.assigned()))
-                        .text(hex(expected.desired()))
-                        .text(expected.targetVersion().orElse(null))
-                        .text(expected.error());
-    }
-
-    private static @Nullable String hex(Optional<ConfigHash> hash) {
-        return hash.map(ConfigHash::hex).orElse(null);
+        return new GivenRow(swap.id().uuid())
+                .value("labels", Value.ofTexts(change.labels()))
+                .text("fleet", change.fleet())
+                .text("assigned", change.assigned().map(ConfigHash::hex))
+                .text("desired", change.desired().map(ConfigHash::hex))
+                .text("desired_fleet", change.desiredFleet())
+                .text("version", change.targetVersion())
+                .text("error", change.error())
+                .instant("at", now)
+                .text("old_fleet", expected.fleet())
+                .text("old_assigned", expected.assigned().map(ConfigHash::hex))
+                .text("old_desired", expected.desired().map(ConfigHash::hex))
+                .text("old_version", expected.targetVersion())
+                .text("old_error", expected.error())
+                .in(COMPARE_AND_SET);
     }
 }

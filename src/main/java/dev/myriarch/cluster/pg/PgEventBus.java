@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Events between replicas over LISTEN and NOTIFY. Thread-safe.
@@ -115,7 +116,13 @@ public final class PgEventBus implements EventBus, AutoCloseable {
 
     @Override
     public Subscription subscribe(String name, Consumer<BusEvent> consumer) {
-        return local.subscribe(name, consumer);
+        return subscribe(name, _ -> true, consumer);
+    }
+
+    @Override
+    public Subscription subscribe(
+            String name, Predicate<BusEvent> wanted, Consumer<BusEvent> consumer) {
+        return local.subscribe(name, wanted, consumer);
     }
 
     private void listen() {

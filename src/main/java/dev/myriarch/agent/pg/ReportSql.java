@@ -1,0 +1,96 @@
+package dev.myriarch.agent.pg;
+
+import dev.myriarch.agent.ShortCause;
+import dev.myriarch.base.Value;
+import dev.myriarch.db.GivenRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The one statement that stores whatever a group of agents reported, with one update of each row.
+ */
+final class ReportSql {
+    /**
+     * A column of {@code agents}. It takes the given value of its name, and stays as it is without
+     * one.
+     */
+    record Column(String name, String type, String value) {
+        Column(String name, String type) {
+            this(name, type, "given." + name);
+        }
+
+        /** A text that can be set to null, see {@link ReportSql#nullable}. */
+        static Column nullable(String name) {
+            return new Column(name, "text[]", "given." + name + "[1]");
+        }
+
+        private String assignment() {
+            return "%1$s = CASE WHEN given.%1$s IS NULL THEN agents.%1$s ELSE %2$s END"
+                    .formatted(name, value);
+        }
+    }
+
+    private static final List<Column> COLUMNS =
+            Stream.concat(
+                            Stream.of(
+                                    new Column("updated_at", "timestamptz"),
+                                    new Column("healthy", "boolean"),
+                                    new Column("health", "jsonb"),
+                                    new Column("health_at", "timestamptz"),
+                                    new Column("update_state", "text"),
+                                    new Column("effective_config_hash", "text"),
+                                    new Column("effective_config_at", "timestamptz"),
+                                    Column.nullable("remote_config_hash"),
+                                    new Column("remote_config_status", "text"),
+                                    new Column("remote_config_error", "text"),
+                                    new Column("remote_config_at", "timestamptz"),
+                                    new Column("config_cause", "text"),
+                                    new Column("components_reported", "text"),
+                                    new Column("components_hash", "text"),
+                                    new Column("config_proof", "text"),
+                                    new Column("config_proof_offer", "text"),
+                                    new Column("config_proof_report", "text"),
+                                    new Column("config_proof_paths", "jsonb")),
+                            ReportedColumns.stored())
+                    .toList();
+
+    /**
+     * A collector that crashes again and again keeps its cause while it starts once more. A bridge
+     * keeps no effective configuration, and a proof counts only for the report that it was made
+     * from.
+     */
+    static final String STORE =
+            """
+            UPDATE agents SET %1$s,
+              health_cause = CASE WHEN given.health_cause = '%2$s' AND agents.health_cause <> ''
+                THEN agents.health_cause ELSE COALESCE(given.health_cause, agents.health_cause) END
+            FROM %3$s
+            WHERE agents.id = given.id AND %4$s
+              AND (given.effective_config_hash IS NULL OR agents.kind <> 'bridge')
+              AND (given.config_proof IS NULL OR given.config_proof_report = agents.effective_config_hash)
+            RETURNING agents.id
+            """
+                    .formatted(
+                            COLUMNS.stream()
+                                    .map(Column::assignment)
+                                    .collect(Collectors.joining(", ")),
+                            ShortCause.STARTING,
+                            GivenRow.table(
+                                    COLUMNS.stream()
+                                            .map(column -> column.name() + " " + column.type())
+                                            .collect(
+                                                    Collectors.joining(
+                                                            ", ",
+                                                            "holder uuid, health_cause text, ",
+                                                            ""))),
+                            AgentSql.HELD);
+
+    private ReportSql() {}
+
+    /** A list of one text or none, because null itself means that nothing was reported. */
+    static Value nullable(Optional<String> text) {
+        return Value.ofTexts(text.stream().toList());
+    }
+}
