@@ -14,10 +14,20 @@ final class Backlog {
     /** Enough to fill the groups in which agents are read and written. */
     static final int MOST = 100;
 
+    /** An offer may be the way back from a bad configuration, so it goes first until reports wait this long. */
+private static final Duration LATE = Duration.ofSeconds(4);
+
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MOST_PAUSES = 50;
 
     private final AtomicInteger open = new AtomicInteger();
+
+    private final Workplaces places = new Workplaces(MOST, Duration.ofSeconds(2));
+
+    /** Waits until the message may be worked on. */
+    Workplaces.Place takePlace() {
+        return places.take();
+    }
 
     void begin() {
         open.incrementAndGet();
@@ -31,9 +41,9 @@ final class Backlog {
         return open.get() > MOST;
     }
 
-    /** Waits while it is long, for some seconds at most. */
+    /** Waits while reports are late, for some seconds at most. */
     void giveWay() {
-        for (int pause = 0; pause < MOST_PAUSES && isLong(); pause++) {
+        for (int pause = 0; pause < MOST_PAUSES && places.delay().compareTo(LATE) > 0; pause++) {
             LockSupport.parkNanos(this, PAUSE.toNanos());
         }
     }

@@ -1,5 +1,7 @@
 package dev.myriarch.opamp;
 
+import java.util.stream.Stream;
+import java.util.List;
 import dev.myriarch.auth.AgentAuthenticator;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -39,13 +41,15 @@ final class CredentialWatch {
     /** Looks once; when the store does not answer, those with a token stay until it does. */
     void check() {
         Instant now = clock.instant();
-        end(
-                peer -> peer.certificateUntil().filter(now::isAfter).isPresent(),
-                Presence.Ending.ofCertificate());
-        Set<UUID> tokens = new HashSet<>();
-        connections.forEach(connection -> token(connection.peer()).ifPresent(tokens::add));
-        sessions.all().forEach(session -> token(session.peer()).ifPresent(tokens::add));
-        if (tokens.isEmpty()) {
+        Predicate<Peer> hasExpired = peer -> peer.certificateUntil().filter(now::isAfter).isPresent();
+Set<UUID> tokens = new HashSet<>();
+boolean anyExpired = false;
+for (Peer peer : peers()) {
+  anyExpired |= hasExpired.test(peer);
+  token(peer).ifPresent(tokens::add);
+}
+if (anyExpired) { end(hasExpired, Presence.Ending.ofCertificate()); }
+if (tokens.isEmpty()) {
             return;
         }
         Set<UUID> ended = authenticator.ended(tokens);
@@ -54,7 +58,12 @@ final class CredentialWatch {
         }
     }
 
-    private void end(Predicate<Peer> whose, Presence.Ending ending) {
+    /** Of connections, and of agents that poll. */
+private List<Peer> peers() {
+ return Stream.concat(connections.stream().map(OpampConnection::peer), sessions.all().stream().filter(session -> session.channel().isEmpty()).map(AgentSession::peer)).toList();
+}
+
+private void end(Predicate<Peer> whose, Presence.Ending ending) {
         for (OpampConnection connection : connections) {
             if (whose.test(connection.peer())) {
                 manager.pushes().later(() -> connection.credentialEnded(ending));

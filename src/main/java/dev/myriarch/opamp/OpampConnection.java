@@ -90,8 +90,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
         Runnable reply;
         conversation.backlog().begin();
         onMessage.run();
-        try {
-            reply = replyInTurn(bytes);
+        try (Workplaces.Place _ = conversation.backlog().takePlace()) { reply = replyInTurn(bytes);
         } finally {
             conversation.backlog().end();
         }

@@ -62,9 +62,7 @@ final class SameScalar {
 
     private static boolean isSameNumber(String own, String other) {
         // An exception costs more than the whole comparison, and most texts are names.
-        if (own.isEmpty()
-                || Character.isLetter(own.charAt(0))
-                || Character.isLetter(own.charAt(own.length() - 1))) {
+        if (!mayBeNumber(own) || !mayBeNumber(other)) {
             return false;
         }
         try {
@@ -74,7 +72,9 @@ final class SameScalar {
         }
     }
 
-    private static boolean isSameDuration(String own, String other) {
+    private static boolean mayBeNumber(String text) { return !text.isEmpty() && text.chars().allMatch(c -> Character.isDigit(c) || "+-.eE".indexOf(c) >= 0); }
+
+private static boolean isSameDuration(String own, String other) {
         Optional<GoDuration> duration = GoDuration.parse(own);
         return duration.isPresent() && duration.equals(GoDuration.parse(other));
     }
