@@ -37,6 +37,7 @@ final class Endpoints {
 
     private final ServerSettings settings;
     private final Core core;
+    private final OwnThreadFilter pages = new OwnThreadFilter();
     private final ClientAddress clients;
 
     /** Paths that are asked for so often that their log is at level debug. */
@@ -122,6 +123,7 @@ final class Endpoints {
     /** The filters, to which more may be added behind the first ones. */
     private List<Filter> mount(ThreadHttpServer listener, String path, HttpHandler handler) {
         List<Filter> filters = listener.createContext(path, handler).getFilters();
+        filters.add(pages);
         filters.add(new TraceFilter(core.tracer(), quiet::contains));
         filters.add(new LogContextFilter(clients, core.clock()));
         filters.add(

@@ -13,11 +13,11 @@ final class Watchdog {
     private static final System.Logger LOG = System.getLogger(Watchdog.class.getName());
 
     /** Many connections are looked at less often: deadlines are ten seconds and more. */
-private static final long NANOS_EACH = 100_000;
+    private static final long NANOS_EACH = 100_000;
 
-private static final long LONGEST_NANOS = 2_000_000_000;
+    private static final long LONGEST_NANOS = 2_000_000_000;
 
-private final Set<HttpConnection> connections;
+    private final Set<HttpConnection> connections;
     private final Duration interval;
     private final Thread thread;
     private volatile boolean ended;
@@ -43,7 +43,11 @@ private final Set<HttpConnection> connections;
 
     private void run() {
         while (!ended) {
-            LockSupport.parkNanos(this, Math.max(interval.toNanos(), Math.min(LONGEST_NANOS, NANOS_EACH * connections.size())));
+            LockSupport.parkNanos(
+                    this,
+                    Math.max(
+                            interval.toNanos(),
+                            Math.min(LONGEST_NANOS, NANOS_EACH * connections.size())));
             long now = System.nanoTime();
             for (HttpConnection connection : connections) {
                 check(connection, now);

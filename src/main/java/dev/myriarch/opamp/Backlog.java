@@ -14,8 +14,11 @@ final class Backlog {
     /** Enough to fill the groups in which agents are read and written. */
     static final int MOST = 100;
 
-    /** An offer may be the way back from a bad configuration, so it goes first until reports wait this long. */
-private static final Duration LATE = Duration.ofSeconds(4);
+    /**
+     * An offer may be the way back from a bad configuration, so it goes first until reports wait
+     * this long.
+     */
+    private static final Duration LATE = Duration.ofSeconds(10);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MOST_PAUSES = 50;

@@ -1,16 +1,16 @@
 package dev.myriarch.opamp;
 
-import java.util.stream.Stream;
-import java.util.List;
 import dev.myriarch.auth.AgentAuthenticator;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Ends what was let in with a token that is revoked or expired since, or with a certificate whose
@@ -41,15 +41,18 @@ final class CredentialWatch {
     /** Looks once; when the store does not answer, those with a token stay until it does. */
     void check() {
         Instant now = clock.instant();
-        Predicate<Peer> hasExpired = peer -> peer.certificateUntil().filter(now::isAfter).isPresent();
-Set<UUID> tokens = new HashSet<>();
-boolean anyExpired = false;
-for (Peer peer : peers()) {
-  anyExpired |= hasExpired.test(peer);
-  token(peer).ifPresent(tokens::add);
-}
-if (anyExpired) { end(hasExpired, Presence.Ending.ofCertificate()); }
-if (tokens.isEmpty()) {
+        Predicate<Peer> hasExpired =
+                peer -> peer.certificateUntil().filter(now::isAfter).isPresent();
+        Set<UUID> tokens = new HashSet<>();
+        boolean anyExpired = false;
+        for (Peer peer : peers()) {
+            anyExpired |= hasExpired.test(peer);
+            token(peer).ifPresent(tokens::add);
+        }
+        if (anyExpired) {
+            end(hasExpired, Presence.Ending.ofCertificate());
+        }
+        if (tokens.isEmpty()) {
             return;
         }
         Set<UUID> ended = authenticator.ended(tokens);
@@ -59,11 +62,16 @@ if (tokens.isEmpty()) {
     }
 
     /** Of connections, and of agents that poll. */
-private List<Peer> peers() {
- return Stream.concat(connections.stream().map(OpampConnection::peer), sessions.all().stream().filter(session -> session.channel().isEmpty()).map(AgentSession::peer)).toList();
-}
+    private List<Peer> peers() {
+        return Stream.concat(
+                        connections.stream().map(OpampConnection::peer),
+                        sessions.all().stream()
+                                .filter(session -> session.channel().isEmpty())
+                                .map(AgentSession::peer))
+                .toList();
+    }
 
-private void end(Predicate<Peer> whose, Presence.Ending ending) {
+    private void end(Predicate<Peer> whose, Presence.Ending ending) {
         for (OpampConnection connection : connections) {
             if (whose.test(connection.peer())) {
                 manager.pushes().later(() -> connection.credentialEnded(ending));

@@ -90,7 +90,8 @@ final class OpampConnection implements WebSocketHandler, Channel {
         Runnable reply;
         conversation.backlog().begin();
         onMessage.run();
-        try (Workplaces.Place _ = conversation.backlog().takePlace()) { reply = replyInTurn(bytes);
+        try (Workplaces.Place _ = conversation.backlog().takePlace()) {
+            reply = replyInTurn(bytes);
         } finally {
             conversation.backlog().end();
         }

@@ -72,9 +72,12 @@ final class SameScalar {
         }
     }
 
-    private static boolean mayBeNumber(String text) { return !text.isEmpty() && text.chars().allMatch(c -> Character.isDigit(c) || "+-.eE".indexOf(c) >= 0); }
+    private static boolean mayBeNumber(String text) {
+        return !text.isEmpty()
+                && text.chars().allMatch(c -> Character.isDigit(c) || "+-.eE".indexOf(c) >= 0);
+    }
 
-private static boolean isSameDuration(String own, String other) {
+    private static boolean isSameDuration(String own, String other) {
         Optional<GoDuration> duration = GoDuration.parse(own);
         return duration.isPresent() && duration.equals(GoDuration.parse(other));
     }

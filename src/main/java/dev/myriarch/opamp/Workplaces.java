@@ -21,7 +21,8 @@ final class Workplaces {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition freed = lock.newCondition();
-    private final SequencedSet<Place> taken = new LinkedHashSet<>(); private volatile long firstCame = System.nanoTime();
+    private final SequencedSet<Place> taken = new LinkedHashSet<>();
+    private volatile long firstCame = System.nanoTime();
 
     /**
      * @param longest after this time a place goes to the next in line, so that agents that stall
@@ -50,14 +51,24 @@ final class Workplaces {
 
     /** Waits for a place. An interrupted thread gets one at once. */
     Place take() {
-        long came = System.nanoTime(); line.lock(); try { firstCame = came; return takeAsFirst(); } finally { line.unlock();
+        long came = System.nanoTime();
+        line.lock();
+        try {
+            firstCame = came;
+            return takeAsFirst();
+        } finally {
+            line.unlock();
         }
     }
 
     /** How long the first in line has waited; zero when nobody is behind it. */
-Duration delay() { return line.hasQueuedThreads() ? Duration.ofNanos(System.nanoTime() - firstCame) : Duration.ZERO; }
+    Duration delay() {
+        return line.hasQueuedThreads()
+                ? Duration.ofNanos(System.nanoTime() - firstCame)
+                : Duration.ZERO;
+    }
 
-private Place takeAsFirst() {
+    private Place takeAsFirst() {
         lock.lock();
         try {
             awaitRoom();

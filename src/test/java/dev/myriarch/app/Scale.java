@@ -195,6 +195,10 @@ final class Scale implements Callable<Integer> {
             meter.measure("somebody looks at pages", () -> fleet.rest(rest.dividedBy(2)));
             meter.measureAlone("at rest", () -> fleet.rest(rest));
             for (ScaleEvent event : events) {
+                if (event == ScaleEvent.RESTART) {
+                    meter.measureAlone(
+                            "all replicas are stopped and started again", fleet::restart);
+                }
                 meter.measure(event.text(), () -> fleet.happens(event));
             }
             meter.week();

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 enum ScaleEvent {
     CHANGE("a change of the configuration for everybody, in three waves"),
     RECONNECT("everybody reconnects at once"),
-    RESTART("all replicas are stopped and started again"),
+    RESTART("all come back after the restart"),
     REPLICA_DIES("the leader is killed, and replaced"),
     FAILOVER("PostgreSQL is lost, its standby promoted, and a change comes to everybody"),
     VERSIONS("everybody gets another version, 1 MB each");

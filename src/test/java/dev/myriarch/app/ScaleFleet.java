@@ -61,6 +61,7 @@ final class ScaleFleet implements AutoCloseable {
     private final List<ScaleSimulator> simulators = new ArrayList<>();
     private final ScaleWatch watch;
     private int changes;
+    private Instant restarted = Instant.EPOCH;
 
     /**
      * @param shares agents of each replica
@@ -82,7 +83,9 @@ final class ScaleFleet implements AutoCloseable {
         database = new ScaleDatabase(folder.resolve("postgres"), connections(), statements);
         cluster = new ClusterUnderTest(own(folder.resolve("cluster")), database.url(), "30s");
         cluster.runWith(Stream.concat(SHIPPED.stream(), java.stream()).toList());
-        cluster.policy(WAVES);
+        // Replicas that share their processors would not get a whole wave done within its
+        // applyTimeout.
+        cluster.policy(WAVES + (shares.size() > 2 ? ", maxConcurrent: 1000" : ""));
         cluster.fleets(fleets(""));
         addresses =
                 IntStream.range(0, shares.size())
@@ -321,7 +324,7 @@ final class ScaleFleet implements AutoCloseable {
                 simulators.forEach(ScaleSimulator::storm);
                 awaitBack(now, connections());
             }
-            case RESTART -> restart();
+            case RESTART -> awaitBack(restarted, connections());
             case REPLICA_DIES -> replaceLeader();
             case FAILOVER -> {
                 database.failOver();
@@ -355,18 +358,16 @@ final class ScaleFleet implements AutoCloseable {
         awaitBack(now, shares.get(place) * (updaters ? 2 : 1));
     }
 
-    private void restart() {
+    /** Returns when all replicas are ready again. */
+    void restart() {
         List<Replica> stopped = replicas();
         stopped.forEach(each -> each.process().signal("TERM"));
         stopped.forEach(each -> each.process().process().onExit().join());
         replicas.clear();
-        Instant now = Instant.now();
+        restarted = Instant.now();
         for (int place = 0; place < stopped.size(); place++) {
             start(stopped.get(place).id() + "-next", addresses.get(place));
         }
-        Duration ready = watch.elapsed();
-        awaitBack(now, connections());
-        watch.mark("seconds from ready until all are online", watch.elapsed().minus(ready));
     }
 
     private void versions() {

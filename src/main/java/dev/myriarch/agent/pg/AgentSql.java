@@ -1,5 +1,7 @@
 package dev.myriarch.agent.pg;
 
+import dev.myriarch.db.GivenRow;
+
 /** The statements of {@link AgentStorePg}. */
 final class AgentSql {
     static final String FIND = "SELECT " + AgentRow.COLUMNS + " FROM agents WHERE id = ?";
@@ -62,11 +64,16 @@ final class AgentSql {
 
     static final String ONLINE =
             """
-            UPDATE agents SET online = TRUE, replica = ?, transport = ?, remote_address = ?,
-              connection_id = ?, connected_at = ?, disconnect_cause = NULL, disconnect_reason = '',
-              last_seen_at = GREATEST(last_seen_at, ?), updated_at = ?
-            WHERE id = ?
-            """;
+            UPDATE agents SET online = TRUE, replica = given.replica, transport = given.transport,
+              remote_address = given.address, connection_id = given.holder, connected_at = given.at,
+              disconnect_cause = NULL, disconnect_reason = '',
+              last_seen_at = GREATEST(last_seen_at, given.at), updated_at = given.at
+            FROM %s WHERE agents.id = given.id
+            RETURNING agents.id
+            """
+                    .formatted(
+                            GivenRow.table(
+                                    "replica text, transport text, address text, holder uuid, at timestamptz"));
 
     static final String TAKE_BACK =
             """
@@ -77,10 +84,16 @@ final class AgentSql {
 
     static final String OFFLINE =
             """
-            UPDATE agents SET online = FALSE, disconnected_at = ?, disconnect_cause = ?,
-              disconnect_reason = ?, last_seen_at = GREATEST(last_seen_at, ?), updated_at = ?
-            WHERE id = ? AND replica = ? AND connection_id IS NOT DISTINCT FROM ? AND online
-            """;
+            UPDATE agents SET online = FALSE, disconnected_at = given.at, disconnect_cause = given.cause,
+              disconnect_reason = given.reason, last_seen_at = GREATEST(last_seen_at, given.seen),
+              updated_at = given.at
+            FROM %s WHERE agents.id = given.id
+              AND (online, agents.replica, connection_id) IS NOT DISTINCT FROM (TRUE, given.replica, given.holder)
+            RETURNING agents.id
+            """
+                    .formatted(
+                            GivenRow.table(
+                                    "replica text, holder uuid, at timestamptz, cause text, reason text, seen timestamptz"));
 
     static final String OF_REPLICA =
             "SELECT id FROM agents WHERE replica = ? AND online ORDER BY id";
@@ -136,9 +149,12 @@ final class AgentSql {
 
     static final String OFFERED =
             """
-            UPDATE agents SET failures_count_from = ?
-            WHERE id = ? AND desired_config_hash = ? AND failures_count_from = 'infinity'
-            """;
+            UPDATE agents SET failures_count_from = given.at FROM %s
+            WHERE agents.id = given.id AND %s
+              AND desired_config_hash = given.hash AND failures_count_from = 'infinity'
+            RETURNING agents.id
+            """
+                    .formatted(GivenRow.table("holder uuid, hash text, at timestamptz"), HELD);
 
     static final String MARK_FAILED =
             """

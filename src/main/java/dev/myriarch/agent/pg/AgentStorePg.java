@@ -190,18 +190,14 @@ public final class AgentStorePg implements AgentStore {
     public boolean disconnect(AgentId id, Holder holder, Disconnection end, Instant now) {
         List<Write> writes = new ArrayList<>();
         writes.add(
-                new Write.Single(
-                        AgentSql.OFFLINE,
-                        parameters ->
-                                parameters
-                                        .instant(now)
-                                        .text(end.cause().text())
-                                        .text(end.reason())
-                                        .instant(end.seen().orElse(null))
-                                        .instant(now)
-                                        .uuid(id.uuid())
-                                        .text(holder.replica())
-                                        .uuid(holder.connection().orElse(null))));
+                new GivenRow(id.uuid())
+                        .text("replica", holder.replica())
+                        .text("holder", holder.connection().map(UUID::toString))
+                        .instant("at", now)
+                        .text("cause", end.cause().text())
+                        .text("reason", end.reason())
+                        .text("seen", end.seen().map(Instant::toString))
+                        .in(AgentSql.OFFLINE));
         for (AgentEvent event : end.events()) {
             writes.add(EventWrites.ofChange(event));
         }

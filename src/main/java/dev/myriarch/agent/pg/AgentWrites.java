@@ -86,7 +86,7 @@ final class AgentWrites {
             case AgentWrite.Describe describe ->
                     held(AgentSql.DESCRIBE, AgentSql.DESCRIBE_IF_HELD, true, description(describe));
             // The new connection takes the agent from any other.
-            case AgentWrite.Online online -> add(AgentSql.ONLINE, true, online(online));
+            case AgentWrite.Online online -> add(online(online), true);
             case AgentWrite.Capabilities(long capabilities) ->
                     change(
                             AgentSql.CAPABILITIES,
@@ -98,10 +98,12 @@ final class AgentWrites {
             case AgentWrite.RemoteConfig remote -> status(remote.status());
             // No hit of these three: something else is desired meanwhile.
             case AgentWrite.Offered(ConfigHash hash) ->
-                    change(
-                            AgentSql.OFFERED,
-                            false,
-                            parameters -> parameters.instant(now).uuid(id.uuid()).text(hash.hex()));
+                    add(
+                            heldRow()
+                                    .text("hash", hash.hex())
+                                    .instant("at", now)
+                                    .in(AgentSql.OFFERED),
+                            false);
             case AgentWrite.Failed(ConfigHash hash) ->
                     change(
                             AgentSql.MARK_FAILED,
@@ -213,17 +215,14 @@ final class AgentWrites {
                 .instant(online.isPresent() ? now : null);
     }
 
-    private Jdbc.Binder online(AgentWrite.Online online) {
-        return parameters ->
-                parameters
-                        .text(online.replica())
-                        .text(online.transport())
-                        .text(online.remoteAddress())
-                        .uuid(online.connection().orElse(null))
-                        .instant(now)
-                        .instant(now)
-                        .instant(now)
-                        .uuid(id.uuid());
+    private Write online(AgentWrite.Online online) {
+        return new GivenRow(id.uuid())
+                .text("replica", online.replica())
+                .text("transport", online.transport())
+                .text("address", online.remoteAddress())
+                .text("holder", online.connection().map(UUID::toString))
+                .instant("at", now)
+                .in(AgentSql.ONLINE);
     }
 
     private void health(boolean healthy, Value tree) {

@@ -1,0 +1,91 @@
+package dev.myriarch.app;
+
+import com.sun.net.httpserver.Filter;
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Answers the pages that people watch during a storm on threads of the operating system. A virtual
+ * thread queues behind the agents' messages after each statement, and the overview has a dozen.
+ * When all threads are taken, a request stays on its virtual thread. Comes first in a chain,
+ * because scoped values stay behind. Thread-safe.
+ */
+final class OwnThreadFilter extends Filter {
+    /** Only short reads, because they are not interrupted when the server stops. */
+    private static final Set<String> PAGES =
+            Set.of(
+                    "/api/v1/stats/overview",
+                    "/api/v1/agents",
+                    "/api/v1/agents/facets",
+                    "/api/v1/fleets",
+                    "/api/v1/rollouts");
+
+    static final int THREADS = 8;
+
+    /** Idle threads end by themselves. */
+    private final Executor threads =
+            new ThreadPoolExecutor(
+                    0,
+                    THREADS,
+                    10,
+                    TimeUnit.SECONDS,
+                    new SynchronousQueue<>(),
+                    Thread.ofPlatform()
+                            .name("page-", 1)
+                            .daemon()
+                            .inheritInheritableThreadLocals(false)
+                            .factory());
+
+    @Override
+    public void doFilter(HttpExchange exchange, Chain chain) throws IOException {
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        if (isPage(exchange) && start(() -> outcome.complete(answer(exchange, chain)))) {
+            outcome.join().rethrow();
+        } else {
+            chain.doFilter(exchange);
+        }
+    }
+
+    private static boolean isPage(HttpExchange exchange) {
+        return exchange.getRequestMethod().equals("GET")
+                && PAGES.contains(exchange.getRequestURI().getRawPath());
+    }
+
+    private boolean start(Runnable work) {
+        try {
+            threads.execute(work);
+            return true;
+        } catch (RejectedExecutionException allTaken) {
+            return false;
+        }
+    }
+
+    /** Throws what the chain threw, if anything. */
+    @FunctionalInterface
+    private interface Outcome {
+        void rethrow() throws IOException;
+    }
+
+    private static Outcome answer(HttpExchange exchange, Chain chain) {
+        try {
+            chain.doFilter(exchange);
+            return () -> {};
+        } catch (IOException | RuntimeException | Error failure) {
+            return () -> {
+                throw failure;
+            };
+        }
+    }
+
+    @Override
+    public String description() {
+        return "answers pages on threads of their own";
+    }
+}
