@@ -377,6 +377,7 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:ReservedCodeCacheSize=160m</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-XX:InitialRAMPercentage=10</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -396,7 +397,7 @@
         <version>3.6.1</version>
         <configuration>
           <!-- Most code runs a few times, so the slower compiler does not pay. -->
-          <argLine>-Duser.timezone=UTC -Dfile.encoding=UTF-8 -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-Duser.timezone=UTC -Dfile.encoding=UTF-8 -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m --enable-native-access=ALL-UNNAMED</argLine>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <!-- Test classes run side by side, each fork with a PostgreSQL of its own: scenarios mostly
                wait. -->

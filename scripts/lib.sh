@@ -61,7 +61,7 @@ need_build_tools() {
 
 # Maven without colours, progress and the warnings of its own libraries.
 maven() {
-  MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED" \
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED" \
     mvn -B -ntp -f "$root/pom.xml" "$@"
 }
 
