@@ -82,6 +82,7 @@ public final class Sweep {
                 rest.filter(each ->
                         each.counts().equals(rollout.counts()) && now.isBefore(each.until()));
         if (!isWhole && (rest.isPresent() || !pass.hasRoom())) {
+            rest.ifPresent(each -> pass.dueBy(each.until()));
             return true;
         }
         SequencedMap<AgentId, TargetStatus> queue = store.statuses(rollout);

@@ -165,4 +165,9 @@ final class SweepPass {
             agent.ifPresent(each -> bySite.merge(each.place().site(), 1, Integer::sum));
         }
     }
+
+    /** The next tick has to come by then. */
+    void dueBy(Instant latest) {
+        due = latest.isBefore(due) ? latest : due;
+    }
 }

@@ -65,9 +65,10 @@ final class RetentionSql {
             """
             SELECT unnest(ARRAY[assigned_config_hash, desired_config_hash, failed_config_hash,
               remote_config_hash, config_proof_offer]) FROM agents
-            UNION SELECT unnest(ARRAY[t.from_ref, t.to_ref])
+            UNION SELECT unnest(ARRAY[from_ref, to_ref]) FROM (
+              SELECT DISTINCT t.from_ref, t.to_ref
               FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
-              WHERE r.kind = 'config'\
+              WHERE r.kind = 'config') AS changes\
             """;
 
     private static final String EFFECTIVE_REFERENCES =

@@ -34,6 +34,7 @@ public final class EvidenceHandlers {
 
     private final RolloutStore rollouts;
     private final Facts facts;
+    private final EvidenceRoom room = new EvidenceRoom(Runtime.getRuntime().maxMemory());
     private final Supplier<SigningKey> key;
 
     /**
@@ -60,6 +61,10 @@ public final class EvidenceHandlers {
 
     private ApiResponse evidence(ApiRequest request) {
         Rollout rollout = RolloutHandlers.seen(rollouts, request);
+        return room.use(rollout.counts().total(), () -> evidence(rollout));
+    }
+
+    private ApiResponse evidence(Rollout rollout) {
         boolean isConfig = rollout.change().kind() == RolloutKind.CONFIG;
         String fleet = rollout.change().fleet();
         List<RolloutEvent> decisions = decisions(rollout.id());
