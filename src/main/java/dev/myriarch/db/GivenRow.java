@@ -23,8 +23,8 @@ public final class GivenRow {
 
     /**
      * The rows as a table named {@code given}. Its condition is always true, but makes the planner
-     * expect one row. So it looks up each row by its key, in the given order, and never keeps a
-     * plan that scans a table which was small once.
+     * expect one row. So the statement gets the plan of one with {@code id = ?}, and takes the rows
+     * in the given order.
      *
      * @param columns names and types of all but {@code id}
      */

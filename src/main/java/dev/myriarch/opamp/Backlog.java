@@ -2,7 +2,9 @@ package dev.myriarch.opamp;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * How much of what agents sent is being worked on. What a replica cannot keep up with waits for the
@@ -20,24 +22,45 @@ final class Backlog {
      */
     private static final Duration LATE = Duration.ofSeconds(10);
 
+    /** Well below the time after which a silent agent counts as offline. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /**
+     * A third of the memory that agents may fill; when all of it is taken, they lose their
+     * connections.
+     */
+    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 24;
+
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MOST_PAUSES = 50;
 
     private final AtomicInteger open = new AtomicInteger();
 
-    private final Workplaces places = new Workplaces(MOST, Duration.ofSeconds(2));
+    private final AtomicLong openBytes = new AtomicLong();
+    private final Workplaces places = new Workplaces(MOST, PATIENCE);
 
-    /** Waits until the message may be worked on. */
-    Workplaces.Place takePlace() {
-        return places.take();
+    /** Works on a message of this size when its turn has come. */
+    <T> T work(int bytes, Supplier<T> work) {
+        begin(bytes);
+        try {
+            return places.run(work);
+        } finally {
+            end(bytes);
+        }
     }
 
-    void begin() {
+    void begin(int bytes) {
         open.incrementAndGet();
+        openBytes.addAndGet(bytes);
     }
 
-    void end() {
+    void end(int bytes) {
         open.decrementAndGet();
+        openBytes.addAndGet(-bytes);
+    }
+
+    boolean holdsUpPushes() {
+        return places.delay().compareTo(LATE) > 0 || (isLong() && openBytes.get() > MOST_BYTES);
     }
 
     boolean isLong() {
@@ -46,7 +69,7 @@ final class Backlog {
 
     /** Waits while reports are late, for some seconds at most. */
     void giveWay() {
-        for (int pause = 0; pause < MOST_PAUSES && places.delay().compareTo(LATE) > 0; pause++) {
+        for (int pause = 0; pause < MOST_PAUSES && holdsUpPushes(); pause++) {
             LockSupport.parkNanos(this, PAUSE.toNanos());
         }
     }

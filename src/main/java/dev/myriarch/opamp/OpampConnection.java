@@ -84,22 +84,20 @@ final class OpampConnection implements WebSocketHandler, Channel {
 
     @Override
     public void binary(byte[] bytes) {
-        if (credentialEnded.isPresent()) {
-            return;
-        }
-        Runnable reply;
-        conversation.backlog().begin();
         onMessage.run();
-        try (Workplaces.Place _ = conversation.backlog().takePlace()) {
-            reply = replyInTurn(bytes);
-        } finally {
-            conversation.backlog().end();
-        }
+        Runnable reply = conversation.backlog().work(bytes.length, () -> replyInTurn(bytes));
         // Sending may wait for the agent, and others wait for their turn.
         reply.run();
     }
 
     private Runnable replyInTurn(byte[] bytes) {
+        // Either may have happened while the message waited.
+        if (credentialEnded.isPresent() || stopping) {
+            return () -> {};
+        }
+        if (memory.waiting(PeerMemory.Kind.AGENTS) > 0) {
+            Workplaces.stepAside();
+        }
         Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes.length);
         if (turn.isEmpty()) {
             return () -> close(CLOSE_TRY_AGAIN, "too many large messages are worked on");

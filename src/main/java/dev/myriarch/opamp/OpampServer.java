@@ -271,7 +271,14 @@ public final class OpampServer implements AutoCloseable {
 
         @Override
         public ServerToAgent poll(Peer peer, Framing.Decoded.Message message) {
-            return switch (conversation(peer, Optional.empty()).receive(message.message())) {
+            Conversation.Reply reply =
+                    manager.backlog()
+                            .work(
+                                    message.message().getSerializedSize(),
+                                    () ->
+                                            conversation(peer, Optional.empty())
+                                                    .receive(message.message()));
+            return switch (reply) {
                 case Conversation.Reply.Answer(ServerToAgent answer) -> answer;
                 case Conversation.Reply.Close(ServerToAgent last, _) -> last;
             };

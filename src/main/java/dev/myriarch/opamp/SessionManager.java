@@ -278,6 +278,7 @@ final class SessionManager {
      * take for stored what is not.
      */
     private void outlast(AgentSession older) {
+        stepAsideIfBusy(older);
         try {
             if (older.turn.tryLock(mostForOlder.toNanos(), TimeUnit.NANOSECONDS)) {
                 older.turn.unlock();
@@ -312,6 +313,7 @@ final class SessionManager {
      * @param peer who sent this very message; polls of one session may come from several
      */
     Processed process(AgentSession session, Peer peer, AgentMessage message) {
+        stepAsideIfBusy(session);
         session.turn.lock();
         try {
             if (session.ended() || !sessions.isCurrent(session)) {
@@ -397,6 +399,7 @@ final class SessionManager {
 
     /** The connection of the agent is over. Only the current session takes it offline. */
     void end(AgentSession session, Presence.Ending ending) {
+        stepAsideIfBusy(session);
         session.turn.lock();
         try {
             pushes.forget(session);
@@ -445,5 +448,12 @@ final class SessionManager {
 
     void publish(List<AgentId> ids) {
         presence.publish(ids);
+    }
+
+    /** A push keeps the turn for as long as its agent does not read. */
+    private static void stepAsideIfBusy(AgentSession session) {
+        if (session.turn.isLocked()) {
+            Workplaces.stepAside();
+        }
     }
 }

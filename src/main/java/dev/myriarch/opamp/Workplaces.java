@@ -1,97 +1,72 @@
 package dev.myriarch.opamp;
 
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.SequencedSet;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Limits how many messages are worked on at once; the others wait in the order in which they came.
- * The scheduler of virtual threads empties one queue before it looks at the next. Without a limit,
- * a replica that is short of CPU only starts new messages, while its open transactions and its
- * lease time out. Thread-safe.
+ * The scheduler of virtual threads is not fair: without a limit, a replica that is short of CPU
+ * keeps starting new messages while its open transactions and its lease time out. Thread-safe.
  */
 final class Workplaces {
-    private final int most;
-    private final Duration longest;
+    private static final ScopedValue<Place> HELD = ScopedValue.newInstance();
 
-    /** Held by the first in line. */
-    private final ReentrantLock line = new ReentrantLock(true);
-
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition freed = lock.newCondition();
-    private final SequencedSet<Place> taken = new LinkedHashSet<>();
-    private volatile long firstCame = System.nanoTime();
+    private final Semaphore free;
+    private final Duration patience;
+    private volatile long lastWait;
 
     /**
-     * @param longest after this time a place goes to the next in line, so that agents that stall
-     *     their own messages cannot stop everybody's
+     * @param patience after this time a message goes on without a place
      */
-    Workplaces(int most, Duration longest) {
-        this.most = most;
-        this.longest = longest;
+    Workplaces(int most, Duration patience) {
+        this.free = new Semaphore(most, true);
+        this.patience = patience;
     }
 
-    /** Closing gives it back. */
-    final class Place implements AutoCloseable {
-        private final long until = System.nanoTime() + longest.toNanos();
+    /** Confined to the thread that took it. */
+    private final class Place {
+        private boolean isHeld = take();
 
-        @Override
-        public void close() {
-            lock.lock();
-            try {
-                taken.remove(this);
-                freed.signal();
-            } finally {
-                lock.unlock();
+        void leave() {
+            if (isHeld) {
+                isHeld = false;
+                free.release();
             }
         }
     }
 
-    /** Waits for a place. An interrupted thread gets one at once. */
-    Place take() {
-        long came = System.nanoTime();
-        line.lock();
+    <T> T run(Supplier<T> work) {
+        Place place = new Place();
         try {
-            firstCame = came;
-            return takeAsFirst();
+            return ScopedValue.where(HELD, place).call(work::get);
         } finally {
-            line.unlock();
+            place.leave();
         }
     }
 
-    /** How long the first in line has waited; zero when nobody is behind it. */
+    /** Gives up the place of this thread, if any, before a wait that an agent can prolong. */
+    static void stepAside() {
+        if (HELD.isBound()) {
+            HELD.get().leave();
+        }
+    }
+
+    /** How long the latest message has waited; zero when nobody waits. */
     Duration delay() {
-        return line.hasQueuedThreads()
-                ? Duration.ofNanos(System.nanoTime() - firstCame)
-                : Duration.ZERO;
+        return free.hasQueuedThreads() ? Duration.ofNanos(lastWait) : Duration.ZERO;
     }
 
-    private Place takeAsFirst() {
-        lock.lock();
+    private boolean take() {
+        long came = System.nanoTime();
         try {
-            awaitRoom();
-            Place place = new Place();
-            taken.add(place);
-            return place;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void awaitRoom() {
-        try {
-            while (taken.size() >= most) {
-                long left = taken.getFirst().until - System.nanoTime();
-                if (left > 0) {
-                    long _ = freed.awaitNanos(left);
-                } else {
-                    taken.removeFirst();
-                }
-            }
+            return free.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
+        } finally {
+            lastWait = System.nanoTime() - came;
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.myriarch.db;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.base.Value;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.WatchedDatabase;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -292,5 +294,27 @@ final class GroupedDatabasePgTest {
             assertThat(writer.get()).isTrue();
         }
         assertThat(notes()).hasSize(200).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void sharedWritesAreOneStatementAndEachLearnsItsOwnHit() throws Exception {
+        String set =
+                "UPDATE things SET size = given.size FROM %s WHERE things.id = given.id RETURNING things.id"
+                        .formatted(GivenRow.table("size int"));
+        assertThat(grouped.write(id(0), List.of(insert(0, 0), insert(2, 0)))).containsOnly(1);
+
+        List<Future<int[]>> hits =
+                together(
+                        Stream.of(0, 1, 2)
+                                .map(i ->
+                                        List.<Write>of(
+                                                new GivenRow(id(i))
+                                                        .value("size", Value.of(10L + i))
+                                                        .in(set)))
+                                .toList());
+
+        assertThat(hits).map(each -> each.get()[0]).containsExactly(1, 0, 1);
+        assertThat(watched.takeStatements()).containsExactly("BEGIN", set);
+        assertThat(sizes()).containsExactly(10, 12, 999);
     }
 }

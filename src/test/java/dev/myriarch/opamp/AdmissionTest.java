@@ -135,14 +135,14 @@ class AdmissionTest {
     @Test
     void aReplicaThatIsBehindLetsNewcomersInSlowly() {
         Admission admission = admission(100, 50, 100, 0);
-        IntStream.rangeClosed(0, Backlog.MOST).forEach(_ -> backlog.begin());
+        IntStream.rangeClosed(0, Backlog.MOST).forEach(_ -> backlog.begin(0));
 
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
         assertThat(ask(admission)).isEqualTo(refused(429, 5, "busy"));
         assertThat(ask(admission, CLIENT, Transport.HTTP)).isInstanceOf(Verdict.Admitted.class);
         clock.advance(Duration.ofSeconds(1));
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
-        backlog.end();
+        backlog.end(0);
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
     }
 
