@@ -191,8 +191,11 @@ final class ScaleDatabase implements AutoCloseable {
                 .orElseThrow();
     }
 
-    long failedTargets() {
-        return number("SELECT count(*) AS number FROM rollout_targets WHERE status = 'failed'");
+    /** A line for each reason. */
+    List<String> failedTargets() {
+        return database.list(
+                "SELECT format('%s with %s (%s)', count(*), reason, min(message)) AS line FROM rollout_targets WHERE status = 'failed' GROUP BY reason",
+                Jdbc.Binder.NONE, row -> row.text("line"));
     }
 
     /** Those that took longest since the last time; none unless they are counted. */

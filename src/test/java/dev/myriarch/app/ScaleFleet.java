@@ -291,10 +291,9 @@ final class ScaleFleet implements AutoCloseable {
                 () ->
                         database.states().equals(Map.of("ok", (long) agents()))
                                 && database.openRollouts().isEmpty());
-        long failed = database.failedTargets();
-        if (failed > 0) {
-            throw new AssertionError(
-                    failed + " agents failed in rollouts, and none of them had a fault");
+        List<String> failed = database.failedTargets();
+        if (!failed.isEmpty()) {
+            throw new AssertionError("agents without a fault failed in rollouts: " + failed);
         }
     }
 

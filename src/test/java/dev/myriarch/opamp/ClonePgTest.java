@@ -169,7 +169,7 @@ class ClonePgTest {
         AgentSession older = desk.sessions.find(ID).orElseThrow();
         List<CompletableFuture<Void>> back = new ArrayList<>();
         desk.database.setBefore(sql -> {
-            if (sql.contains("SET healthy") && back.isEmpty()) {
+            if (sql.contains("given.healthy") && back.isEmpty()) {
                 CompletableFuture<Void> comesBack =
                         CompletableFuture.runAsync(
                                 () -> {

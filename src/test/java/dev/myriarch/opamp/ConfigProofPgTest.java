@@ -7,6 +7,7 @@ import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.ConfigProof.Result;
 import dev.myriarch.agent.Reported;
+import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.opamp.proto.AgentConfigFile;
@@ -177,11 +178,11 @@ class ConfigProofPgTest {
         replay("012", "012");
         assertThat(desk.database.takeStatements())
                 .noneMatch(sql -> sql.contains("config_proof =") || sql.contains("body"));
+        // Another comparison would overwrite this.
+        execute("UPDATE agents SET config_proof = 'left_out'");
         Conversation second = desk.websocket();
         Desk.answer(second, Recording.agent("websocket", "123", "123").getFirst().agentMessage());
-        assertThat(desk.database.takeStatements())
-                .isNotEmpty()
-                .noneMatch(sql -> sql.contains("config_proof ="));
+        assertThat(shown()).contains(ConfigProof.Result.LEFT_OUT);
     }
 
     @Test
@@ -189,17 +190,23 @@ class ConfigProofPgTest {
         ConfigHash wanted = offered("001");
         desk.desired = Optional.of(wanted);
         replay("000", "004");
-        desk.database.setFailing(sql -> sql.contains("SET config_proof ="));
+        execute(
+                "ALTER TABLE agents ADD CONSTRAINT no_proof CHECK (config_proof_offer IS NULL) NOT VALID");
         replay("006", "006");
+        execute("ALTER TABLE agents DROP CONSTRAINT no_proof");
         assertThat(shown()).isEmpty();
         desk.database.takeStatements();
         // Heartbeats leave it alone, the next refresh looks again.
         AgentToServer heartbeat = AgentMessages.of(SUPERVISOR, 4).build();
         Desk.answer(conversation, heartbeat);
         assertThat(desk.database.takeStatements()).isEqualTo(List.of());
-        desk.database.setAway(false);
+
         desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
         Desk.answer(conversation, heartbeat.toBuilder().setSequenceNum(5).build());
         assertThat(shown()).contains(Result.VERIFIED);
+    }
+
+    private void execute(String sql) {
+        int _ = desk.database.update(sql, Jdbc.Binder.NONE);
     }
 }

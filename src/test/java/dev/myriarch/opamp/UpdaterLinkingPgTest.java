@@ -345,7 +345,7 @@ class UpdaterLinkingPgTest {
         AtomicBoolean stored = new AtomicBoolean();
         Consumer<String> register =
                 once(
-                        sql -> stored.get() && sql.contains("FROM agents WHERE id = ?"),
+                        sql -> stored.get() && sql.contains("INSERT INTO agent_events"),
                         () -> elsewhere(() -> collector.describe("otelcol", "edge-1", "")));
         desk.database.setBefore(sql -> {
             register.accept(sql);

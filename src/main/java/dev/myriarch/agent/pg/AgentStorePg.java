@@ -262,7 +262,10 @@ public final class AgentStorePg implements AgentStore {
 
     @Override
     public List<AgentId> touchLastSeen(Map<AgentId, Instant> lastSeen) {
+        // The oldest first: a flush can take many seconds, and those are the next to count as
+        // silent.
         return lastSeen.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
                 .gather(Gatherers.windowFixed(CHANGED_TOGETHER))
                 .flatMap(some -> touch(some).stream())
                 .toList();

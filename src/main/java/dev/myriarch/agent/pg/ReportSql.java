@@ -57,13 +57,14 @@ final class ReportSql {
                     .toList();
 
     /**
-     * A collector that crashes again and again keeps its cause while it starts once more. A bridge
-     * keeps no effective configuration, and a proof counts only for the report that it was made
-     * from.
+     * A report counts as heard at once, because the flush of those times passes over rows that are
+     * being written. A collector that crashes again and again keeps its cause while it starts once
+     * more. A bridge keeps no effective configuration, and a proof counts only for the report that
+     * it was made from.
      */
     static final String STORE =
             """
-            UPDATE agents SET %1$s,
+            UPDATE agents SET %1$s, last_seen_at = GREATEST(last_seen_at, given.updated_at),
               health_cause = CASE WHEN given.health_cause = '%2$s' AND agents.health_cause <> ''
                 THEN agents.health_cause ELSE COALESCE(given.health_cause, agents.health_cause) END
             FROM %3$s

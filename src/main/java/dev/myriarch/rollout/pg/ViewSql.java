@@ -198,8 +198,7 @@ final class ViewSql {
             """;
 
     static final String FLEETS_WITH_OPEN_CONFIGS =
-            "SELECT DISTINCT a.fleet_name AS fleet FROM agents a WHERE "
-                    + OPEN
+            fleetsWith(OPEN)
                     + """
                      UNION SELECT fleet FROM rollouts WHERE kind = 'config' AND status IN ('pending',
                       'running', 'waiting_approval', 'paused', 'failed', 'rolling_back')
@@ -251,13 +250,26 @@ final class ViewSql {
     static final String WITH_OPEN_VERSIONS =
             candidates(RolloutKind.VERSION, "a.target_version") + OPEN_VERSION + " ORDER BY a.id";
 
-    static final String FLEETS_WITH_OPEN_VERSIONS =
-            "SELECT DISTINCT a.fleet_name AS fleet FROM agents a WHERE a.fleet_name IS NOT NULL AND"
-                    + " "
-                    + OPEN_VERSION;
+    static final String FLEETS_WITH_OPEN_VERSIONS = fleetsWith(OPEN_VERSION);
 
     static final String BRIDGES =
             "SELECT id FROM agents WHERE fleet_name = ? AND kind = 'bridge' ORDER BY id";
 
     private ViewSql() {}
+
+    /**
+     * One look into the index for each fleet. PostgreSQL expects two columns to differ nearly
+     * always, and would scan all agents.
+     */
+    private static String fleetsWith(String condition) {
+        return """
+        WITH RECURSIVE found (fleet) AS (
+          SELECT ''::text
+          UNION ALL SELECT (SELECT a.fleet_name FROM agents a WHERE a.fleet_name > found.fleet AND %s
+            ORDER BY a.fleet_name LIMIT 1)
+          FROM found WHERE fleet IS NOT NULL)
+        SELECT fleet FROM found WHERE fleet <> ''
+        """
+                .formatted(condition);
+    }
 }

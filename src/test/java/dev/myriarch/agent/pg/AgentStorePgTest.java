@@ -437,6 +437,16 @@ class AgentStorePgTest {
     }
 
     @Test
+    void aReportCountsAsHeardWithoutAFlush() {
+        AgentId id = registered();
+        Instant later = NOW.plusSeconds(80);
+
+        assertThat(AgentReports.health(STORE, id, true, Value.emptyMapping(), later)).isTrue();
+
+        assertThat(read(id).connection().lastSeenAt()).contains(later);
+    }
+
+    @Test
     void lastSeenTimesWaitForNobody() {
         AgentId busy = registered();
         AgentId other = registered();

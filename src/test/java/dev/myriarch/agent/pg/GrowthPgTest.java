@@ -14,6 +14,7 @@ import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.notify.pg.OfflineAgentsPg;
 import dev.myriarch.release.pg.ComponentGroupsPg;
+import dev.myriarch.rollout.pg.RolloutViewsPg;
 import dev.myriarch.testing.RowsRead;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.version.pg.MemberVersionsPg;
@@ -248,5 +249,14 @@ class GrowthPgTest {
                                         assertThat(new AgentStorePg(each).list(query).items())
                                                 .hasSize(5)))
                 .isLessThan(2 * counts + AGENTS / 10);
+    }
+
+    @Test
+    void fleetsThatNeedARollout() {
+        assertThat(cheaply(each -> List.copyOf(new RolloutViewsPg(each).fleetsWithOpenConfigs())))
+                .containsExactlyInAnyOrderElementsOf(
+                        counted(
+                                "fleet_name",
+                                "agents WHERE fleet_name <> '' AND assigned_config_hash <> COALESCE(desired_config_hash, '') GROUP BY fleet_name"));
     }
 }
