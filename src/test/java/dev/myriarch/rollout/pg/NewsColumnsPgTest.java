@@ -6,6 +6,7 @@ import dev.myriarch.db.Jdbc;
 import dev.myriarch.testing.TestDatabase;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A column that the engine reads and the trigger does not know would hold up rollouts. */
@@ -24,12 +25,16 @@ final class NewsColumnsPgTest {
                             .list(
                                     """
                                     SELECT attname::text AS name FROM pg_trigger JOIN pg_attribute
-                                      ON attrelid = tgrelid AND attnum = ANY (tgattr) WHERE tgname = 'rollout_news_note'
+                                      ON attrelid = tgrelid AND attnum = ANY (tgattr) WHERE tgname = 'agents_changed'
                                     """,
                                     Jdbc.Binder.NONE,
                                     row -> row.text("name"));
 
-            assertThat(watched).isNotEmpty().hasSameElementsAs(read);
+            // The same trigger keeps the list of agents, which also shows causes.
+            assertThat(watched)
+                    .hasSameElementsAs(
+                            Stream.concat(read.stream(), Stream.of("config_cause", "health_cause"))
+                                    .toList());
         }
     }
 }
