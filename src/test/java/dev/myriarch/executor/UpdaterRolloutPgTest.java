@@ -17,7 +17,9 @@ import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.Await;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -138,7 +140,16 @@ class UpdaterRolloutPgTest {
                 component("StatusOK", now, Map.of(Brand.RELAY_COMPONENT, relayed)),
                 lab.clock().instant());
         lab.clock().advance(Duration.ofSeconds(5));
-        lab.awaitStates("host-1 in_progress");
+        // An answer that was under way during that step asks for one more pause.
+        Instant latest = lab.clock().instant().plusSeconds(10);
+        lab.await(
+                "the start of the host",
+                _ -> {
+                    if (lab.clock().instant().isBefore(latest)) {
+                        lab.clock().advance(Duration.ofMillis(100));
+                    }
+                    return lab.states().equals(List.of("host-1 in_progress"));
+                });
         assertThat(lab.packages().find(updater())).isPresent();
         assertThat(lab.packages().find(relay)).as("it has it and keeps it").isEmpty();
     }
