@@ -18,7 +18,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Says which targets of a large rollout a tick has to read: those whose agents have changed, those
@@ -91,7 +90,7 @@ public final class Agenda {
         /** Whether nothing is left for this tick after the decision. */
         public boolean isLast(Decision decision, Instant now) {
             return agents.isEmpty()
-                    && changes(decision).allMatch(RolloutChange.SetProgress.class::isInstance)
+                    && decision.rolloutChanges().allMatch(RolloutChange.SetProgress.class::isInstance)
                     && decision.wakeAt()
                             .filter(at -> !at.isAfter(now) && !at.equals(tick.unseen().due()))
                             .isEmpty();
@@ -216,7 +215,7 @@ public final class Agenda {
      * @param now not before the time of the write
      */
     public void learn(RolloutView view, Decision decision, Instant now) {
-        Map<AgentId, RolloutTarget> written = written(decision);
+        Map<AgentId, RolloutTarget> written = decision.writtenTargets();
         Context context = new Context(view, now.truncatedTo(ChronoUnit.MICROS));
         Map<TargetStatus, Integer> moves = new EnumMap<>(TargetStatus.class);
         boolean hasClosed = false;
@@ -240,7 +239,7 @@ public final class Agenda {
             items.replaceAll((_, item) -> item.stage() == Stage.QUEUED ? item.dueAtOnce() : item);
         }
         boolean hasNewStatus =
-                changes(decision).anyMatch(RolloutChange.SetStatus.class::isInstance);
+                decision.rolloutChanges().anyMatch(RolloutChange.SetStatus.class::isInstance);
         expected = hasNewStatus ? Optional.empty() : Optional.of(Outline.of(view, moves));
         Instant read = view.rollout().state().updatedAt();
         lastWrite =
@@ -277,24 +276,5 @@ public final class Agenda {
         return wave.hasBegun()
                 ? Starts.judge(context, wave, view)
                 : Verdict.Hold.open(Waiting.Code.WAVE, context.now());
-    }
-
-    static Map<AgentId, RolloutTarget> written(Decision decision) {
-        Map<AgentId, RolloutTarget> written = new HashMap<>();
-        changes(decision)
-                .forEach(change -> {
-                    if (change instanceof RolloutChange.UpdateTarget(RolloutTarget target)) {
-                        written.put(target.agent(), target);
-                    }
-                });
-        return written;
-    }
-
-    static Stream<RolloutChange> changes(Decision decision) {
-        return decision.changes().stream()
-                .flatMap(change ->
-                        change instanceof Change.OfRollout of
-                                ? of.changes().stream()
-                                : Stream.empty());
     }
 }

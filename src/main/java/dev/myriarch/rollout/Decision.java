@@ -1,9 +1,13 @@
 package dev.myriarch.rollout;
 
+import dev.myriarch.domain.AgentId;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What planner and engine decide.
@@ -26,5 +30,25 @@ public record Decision(
     /** Leaves everything as it is. */
     public static Decision nothing(Optional<Instant> wakeAt, String reason) {
         return new Decision(List.of(), List.of(), wakeAt, reason);
+    }
+
+    /** The writes to rollouts that exist already, in their order. */
+    Stream<RolloutChange> rolloutChanges() {
+        return changes.stream()
+                .flatMap(change ->
+                        change instanceof Change.OfRollout of
+                                ? of.changes().stream()
+                                : Stream.empty());
+    }
+
+    /** The targets that are written one by one, as they are afterwards. */
+    Map<AgentId, RolloutTarget> writtenTargets() {
+        Map<AgentId, RolloutTarget> written = new HashMap<>();
+        for (RolloutChange change : rolloutChanges().toList()) {
+            if (change instanceof RolloutChange.UpdateTarget(RolloutTarget target)) {
+                written.put(target.agent(), target);
+            }
+        }
+        return written;
     }
 }

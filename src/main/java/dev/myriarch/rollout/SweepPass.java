@@ -101,7 +101,7 @@ final class SweepPass {
         EngineEvent tick = new EngineEvent.Tick(unseen);
         Instant now = clock.instant();
         Decision decision = RolloutDecider.decide(view, tick, now);
-        if (Agenda.changes(decision).noneMatch(RolloutChange.EndTargets.class::isInstance)) {
+        if (decision.rolloutChanges().noneMatch(RolloutChange.EndTargets.class::isInstance)) {
             return decision;
         }
         // A rollback begins, and has to take back all that the executor was asked for.
@@ -116,7 +116,7 @@ final class SweepPass {
     /** Without the updates and the time to wake up, which {@link #finish} has for all parts. */
     private static Decision ofPart(Rollout rollout, Decision decision) {
         boolean onlyWakes =
-                Agenda.changes(decision)
+                decision.rolloutChanges()
                         .allMatch(change ->
                                 change instanceof RolloutChange.SetProgress set
                                         && set.currentWave() == rollout.state().currentWave()
@@ -131,7 +131,7 @@ final class SweepPass {
     }
 
     private void note(RolloutView view, Decision decision) {
-        due = decision.wakeAt().filter(due::isAfter).orElse(due);
+        decision.wakeAt().ifPresent(this::dueBy);
         Set<AgentId> proposed = new HashSet<>();
         for (Effect effect : decision.effects()) {
             if (effect instanceof Effect.StartUpdates start) {
@@ -140,7 +140,7 @@ final class SweepPass {
                 start.updates().forEach(update -> proposed.add(update.agent()));
             }
         }
-        Map<AgentId, RolloutTarget> written = Agenda.written(decision);
+        Map<AgentId, RolloutTarget> written = decision.writtenTargets();
         for (TargetView each : view.targets()) {
             AgentId agent = each.target().agent();
             count(

@@ -4,18 +4,19 @@ import dev.myriarch.rollout.RolloutStore.TargetSort;
 
 /** The statements about targets of rollouts. */
 final class TargetSql {
-    static final String COLUMNS =
+    private static final String WITHOUT_PROGRESS =
             """
             t.rollout_id, t.agent_id, t.wave, t.host_name, t.from_ref, t.to_ref, t.status,
-            t.reason, t.message, t.attempt, t.executor_ref, t.progress::text AS progress,
-            t.observations::text AS observations, t.started_at, t.verified_at, t.finished_at,
-            t.updated_at\
+            t.reason, t.message, t.attempt, t.executor_ref, t.observations::text AS observations,
+            t.started_at, t.verified_at, t.finished_at, t.updated_at\
             """;
+
+    static final String COLUMNS = WITHOUT_PROGRESS + ", t.progress::text AS progress";
 
     /**
      * For reading a whole fleet: the progress is most of a target's size. Never write these back.
      */
-    private static final String BRIEF = COLUMNS.replace("t.progress::text", "'{}'::text");
+    private static final String BRIEF = WITHOUT_PROGRESS + ", '{}'::text AS progress";
 
     /**
      * Any number of targets in the same state; one that is there already is no hit. A statement for
@@ -74,15 +75,15 @@ final class TargetSql {
             WHERE rollout_id = ?
             """;
 
-    static final String ALL =
-            "SELECT "
-                    + COLUMNS
-                    + """
-                     FROM rollout_targets t WHERE t.rollout_id = ?
-                    ORDER BY t.wave, t.host_name, t.agent_id
-                    """;
+    private static final String OF_ROLLOUT =
+            """
+             FROM rollout_targets t WHERE t.rollout_id = ?
+            ORDER BY t.wave, t.host_name, t.agent_id
+            """;
 
-    static final String OUTCOMES = ALL.replace(COLUMNS, BRIEF);
+    static final String ALL = "SELECT " + COLUMNS + OF_ROLLOUT;
+
+    static final String OUTCOMES = "SELECT " + BRIEF + OF_ROLLOUT;
 
     /** Those that an executor may be working on. */
     static final String UNDER_WAY =

@@ -86,12 +86,13 @@ final class ViewSql {
         };
     }
 
-    static final String STATUSES =
+    private static final String NEEDED_STATUSES =
             "SELECT t.agent_id, t.status FROM rollout_targets t WHERE t.rollout_id = ? AND "
-                    + NEEDED
-                    + IN_ORDER;
+                    + NEEDED;
 
-    static final String STATUSES_OUTSIDE_QUEUE = STATUSES.replace(NEEDED, NEEDED + NOT_QUEUED);
+    static final String STATUSES = NEEDED_STATUSES + IN_ORDER;
+
+    static final String STATUSES_OUTSIDE_QUEUE = NEEDED_STATUSES + NOT_QUEUED + IN_ORDER;
 
     static final String HOLDING_SLOTS =
             """
