@@ -90,7 +90,8 @@ public final class Agenda {
         /** Whether nothing is left for this tick after the decision. */
         public boolean isLast(Decision decision, Instant now) {
             return agents.isEmpty()
-                    && decision.rolloutChanges().allMatch(RolloutChange.SetProgress.class::isInstance)
+                    && decision.rolloutChanges()
+                            .allMatch(RolloutChange.SetProgress.class::isInstance)
                     && decision.wakeAt()
                             .filter(at -> !at.isAfter(now) && !at.equals(tick.unseen().due()))
                             .isEmpty();
@@ -225,7 +226,9 @@ public final class Agenda {
             moves.merge(before.target().state().status(), -1, Integer::sum);
             moves.merge(after.state().status(), 1, Integer::sum);
             Optional<Item> item =
-                    item(context, new TargetView(after, before.agent(), before.isBusyElsewhere()));
+                    item(
+                            context,
+                            new TargetView(after, before.agent(), before.busyElsewhereUntil()));
             Item known = item.isPresent() ? items.put(agent, item.get()) : items.remove(agent);
             lost += ReturnRules.isLost(after) ? 1 : 0;
             hasClosed |=

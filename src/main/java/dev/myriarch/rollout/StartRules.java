@@ -37,7 +37,7 @@ final class StartRules {
         }
         Instant graceEnd = since.plus(context.policy().timing().offlineGracePeriod());
         // A target that holds up the other rollout never waits for it, so there is no deadlock.
-        boolean givesWay = view.isBusyElsewhere() && !Slots.hasSlot(target);
+        boolean givesWay = view.isBusyElsewhere(context.now()) && !Slots.hasSlot(target);
         // The restart for an update is no reason to skip the agent.
         if (!agent.link().online() && !givesWay) {
             return offline(context, graceEnd, target, agent);

@@ -1,5 +1,6 @@
 package dev.myriarch.rollout;
 
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -7,15 +8,20 @@ import java.util.Optional;
  * A target and its agent as it is now.
  *
  * @param agent empty when it was deleted
- * @param isBusyElsewhere the target has not started, and the fleet's rollout of the other kind is
- *     changing its agent
+ * @param busyElsewhereUntil the target has not started, and the fleet's rollout of the other kind
+ *     is changing its agent until then at the latest
  */
-public record TargetView(RolloutTarget target, Optional<AgentView> agent, boolean isBusyElsewhere) {
+public record TargetView(
+        RolloutTarget target, Optional<AgentView> agent, Optional<Instant> busyElsewhereUntil) {
     public TargetView {
         Objects.requireNonNull(target, "target");
     }
 
     public TargetView(RolloutTarget target, Optional<AgentView> agent) {
-        this(target, agent, false);
+        this(target, agent, Optional.empty());
+    }
+
+    boolean isBusyElsewhere(Instant now) {
+        return busyElsewhereUntil.filter(now::isBefore).isPresent();
     }
 }

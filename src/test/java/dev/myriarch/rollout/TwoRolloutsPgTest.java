@@ -81,6 +81,41 @@ final class TwoRolloutsPgTest {
         assertThat(config().counts().inProgress()).isEqualTo(agents);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, Ticks.PART + 1})
+    void aConfigurationWaitsForACallThatGoesOnWhileItsRolloutIsPaused(int agents) {
+        List<Effect.Update> updates = updateTwoFirst(agents, "webhook");
+        pauseVersion();
+        after(10);
+        assertThat(config().counts().inProgress()).isEqualTo(agents - 2);
+
+        answer(updates.subList(0, 1), new Answer.Started(""));
+        answer(updates.subList(1, 2), new Answer.Failed("no"));
+        after(10);
+        assertThat(config().counts().inProgress()).isEqualTo(agents - 1);
+    }
+
+    @Test
+    void aConfigurationWaitsForACallThatGoesOnWhileItsWindowIsClosed() {
+        assertThat(updateTwoFirst(3, "webhook")).hasSize(2);
+        fleet.database()
+                .update(
+                        "UPDATE rollout_targets SET status = 'waiting_window' WHERE rollout_id = ?",
+                        parameters -> parameters.uuid(version.uuid()));
+        assertThat(givingWay(config().id())).hasSize(2);
+    }
+
+    @Test
+    void aCallOfAPausedRolloutThatIsNeverAnsweredHoldsItsAgentsForAnHour() {
+        assertThat(updateTwoFirst(2, "webhook")).hasSize(2);
+        pauseVersion();
+        runner.tick();
+        after(3590);
+        assertThat(givingWay(config().id())).hasSize(2);
+        after(20);
+        assertThat(config().counts().inProgress()).isEqualTo(2);
+    }
+
     @Test
     void aConfigurationDoesNotWaitForAMerge() {
         answer(
@@ -228,6 +263,15 @@ final class TwoRolloutsPgTest {
                 new EngineEvent.ExecutorAnswered(
                         fleet.clock().instant(),
                         updates.stream().collect(Collectors.toMap(each -> each, _ -> answer))));
+    }
+
+    private void pauseVersion() {
+        Rollout _ =
+                runner.act(
+                        version,
+                        new EngineEvent.Requested(
+                                OperatorAction.PAUSE, new Person("user:ada", Optional.empty()), ""),
+                        Seen.ANYTHING);
     }
 
     private void report(String columns) {

@@ -289,7 +289,7 @@ public final class RolloutViewsPg implements RolloutViews {
         return new TargetView(
                 RolloutRows.target(row),
                 AgentViewRow.read(row, updater),
-                row.bool("busy_elsewhere"));
+                row.optionalInstant("busy_elsewhere_until"));
     }
 
     @Override

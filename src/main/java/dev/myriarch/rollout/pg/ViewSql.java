@@ -17,21 +17,27 @@ final class ViewSql {
             """;
 
     /**
-     * Whether the fleet's rollout of the given kind is changing the agent. Only what ends by itself
-     * counts: not a failed rollout, whose targets nobody watches, an open merge request, or an
-     * update by hand.
+     * Until when the fleet's rollout of the given kind is changing the agent; null when it is not.
+     * Only what ends by itself counts: not a failed rollout, whose targets nobody watches, an open
+     * merge request, or an update by hand.
+     *
+     * <p>A call of the executor goes on when its rollout is paused or its window closes. But if the
+     * leader dies meanwhile, nobody asks again. So that call counts for an hour after the last
+     * write of its rollout, well above the default of {@code rollouts.executorTimeout}.
      */
     private static final String BUSY_ELSEWHERE =
             """
-            , t.status IN ('pending', 'waiting_window') AND (
-              SELECT (SELECT o.status IN ('in_progress', 'verifying')
-                  OR r.status = 'running' AND o.status = 'pending' AND o.reason <> 'merge'
-                    AND o.observations ->> 'asked' IS NOT NULL
+            , CASE WHEN t.status IN ('pending', 'waiting_window') THEN (
+              SELECT (SELECT CASE
+                  WHEN o.status IN ('in_progress', 'verifying') THEN 'infinity'
+                  WHEN o.reason = 'merge' OR o.observations ->> 'asked' IS NULL THEN NULL
+                  WHEN o.status = 'pending' AND r.status = 'running' THEN 'infinity'
+                  WHEN o.status IN ('pending', 'waiting_window') THEN r.updated_at + interval '1 hour' END
                 FROM rollout_targets o WHERE o.rollout_id = r.id AND o.agent_id = t.agent_id)
               FROM rollouts r WHERE r.fleet = a.fleet_name AND r.kind = '%s'
                 AND r.status IN ('running', 'waiting_approval', 'paused', 'rolling_back')
                 AND r.annotations ->> 'executor' IS DISTINCT FROM 'manual'
-              ) IS TRUE AS busy_elsewhere
+              ) END AS busy_elsewhere_until
             """;
 
     private static final String OF_ROLLOUT =
