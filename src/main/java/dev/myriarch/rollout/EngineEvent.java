@@ -37,6 +37,9 @@ public sealed interface EngineEvent {
         }
     }
 
+    /** A request to retry whose targets were read beforehand, so that the view needs none. */
+    record RetryPrepared(Requested request, Retry retry) implements EngineEvent {}
+
     /**
      * The executor is about to be asked for these updates. A call may take minutes, so each is
      * decided about anew: the decision has those as {@link Effect.StartUpdates} that may begin, and

@@ -1,20 +1,28 @@
 package dev.myriarch.rollout;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.EngineEvent.Requested;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What follows when an operator asks for something that {@link ActionRules} allows. */
 final class OperatorSteps {
     private OperatorSteps() {}
 
     static Decision decide(RolloutView view, Requested request, Instant now) {
+        return decide(view, request, Retry.among(Stream.of(view)), now);
+    }
+
+    /**
+     * @param retry matters only to {@link OperatorAction#RETRY_FAILED}
+     */
+    static Decision decide(RolloutView view, Requested request, Retry retry, Instant now) {
         Optional<String> refusal = ActionRules.refusal(view, request);
         if (refusal.isPresent()) {
             return Decision.nothing(view.rollout().state().wakeAt(), refusal.get());
@@ -32,7 +40,7 @@ final class OperatorSteps {
             case ROLLBACK -> rollback(draft, view, request);
             case OVERRIDE_FREEZE -> overrideFreeze(draft, request);
             case RETRY_FAILED -> {
-                if (!retry(draft, view, request)) {
+                if (!retry(draft, retry, request)) {
                     return Decision.nothing(
                             view.rollout().state().wakeAt(),
                             "this change no longer applies to any failed or skipped agent");
@@ -152,33 +160,16 @@ final class OperatorSteps {
     }
 
     /** False when there is none that still is to have what the rollout brings. */
-    private static boolean retry(Draft draft, RolloutView view, Requested request) {
-        List<TargetView> again = new ArrayList<>();
-        for (TargetView each : view.targets()) {
-            if (isRetried(view, each)) {
-                again.add(each);
-            }
-        }
-        if (again.isEmpty() && !CheckSteps.hasFailed(view.rollout())) {
+    private static boolean retry(Draft draft, Retry retry, Requested request) {
+        List<AgentId> again = retry.agents();
+        if (again.isEmpty() && !CheckSteps.hasFailed(draft.context().rollout())) {
             return false;
         }
         CheckSteps.reset(draft);
-        Instant now = draft.context().now();
-        for (TargetView each : again) {
-            RolloutTarget target = each.target();
-            Observations seen = target.observations();
-            boolean mayBeHarmed =
-                    target.state().status() == TargetStatus.FAILED
-                            || (target.state().status() == TargetStatus.CANCELLED
-                                    && target.state().startedAt().isPresent());
-            draft.update(
-                    each,
-                    target.with(
-                            waitingAgain(target),
-                            mayBeHarmed ? seen.afterFailure(now) : seen.waitingSince(now)));
-        }
+        draft.change(new RolloutChange.RetryTargets(again, draft.context().now()));
         for (int index = 0; index < draft.waves().size(); index++) {
-            acknowledge(draft, index, draft.waves().get(index).count(TargetStatus.FAILED));
+            // Not the count of the wave: the operator has not seen what failed after the reading.
+            acknowledge(draft, index, retry.stillFailed().getOrDefault(index, 0));
             reopen(draft, index);
         }
         draft.set(
@@ -193,29 +184,5 @@ final class OperatorSteps {
 
     private static String another(int agents) {
         return agents == 1 ? "retrying 1 agent" : "retrying " + agents + " agents";
-    }
-
-    /** An executor does not make an update again that was taken back, so this one is another. */
-    private static RolloutTarget.State waitingAgain(RolloutTarget target) {
-        RolloutTarget.State state = target.state();
-        boolean wasTakenBack = state.startedAt().isEmpty() && Slots.hasSlot(target);
-        return (wasTakenBack ? state.attempted() : state).waiting(TargetStatus.PENDING, "", "");
-    }
-
-    private static boolean isRetried(RolloutView view, TargetView each) {
-        RolloutTarget target = each.target();
-        TargetStatus status = target.state().status();
-        boolean wasAborted =
-                status == TargetStatus.CANCELLED
-                        && target.state().reason().equals(TargetReason.ABORTED.text());
-        boolean isConfig = view.rollout().change().kind() == RolloutKind.CONFIG;
-        return (status == TargetStatus.FAILED || status == TargetStatus.SKIPPED || wasAborted)
-                && each.agent()
-                        .filter(agent ->
-                                agent.fleet().equals(Optional.of(view.rollout().change().fleet())))
-                        .filter(agent ->
-                                !isConfig
-                                        || Facts.is(agent.wanted().assigned(), target.refs().to()))
-                        .isPresent();
     }
 }

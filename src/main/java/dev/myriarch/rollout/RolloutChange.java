@@ -1,6 +1,7 @@
 package dev.myriarch.rollout;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.domain.AgentId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,16 @@ public sealed interface RolloutChange {
             implements RolloutChange {
         public EndTargets {
             statuses = Set.copyOf(statuses);
+        }
+    }
+
+    /**
+     * Changes each of these targets as {@link Retry#again} says. Each must still be one that gets
+     * another attempt.
+     */
+    record RetryTargets(List<AgentId> agents, Instant at) implements RolloutChange {
+        public RetryTargets {
+            agents = List.copyOf(agents);
         }
     }
 

@@ -24,6 +24,8 @@ public final class RolloutDecider {
         return switch (event) {
             case EngineEvent.Tick(Unseen unseen) -> tick(view, unseen, at);
             case EngineEvent.Requested requested -> OperatorSteps.decide(view, requested, at);
+            case EngineEvent.RetryPrepared(var request, var retry) ->
+                    OperatorSteps.decide(view, request, retry, at);
             case EngineEvent.ExecutorNeeded needed -> ExecutorSteps.ask(view, needed, at);
             case EngineEvent.ExecutorAnswered answered -> ExecutorSteps.decide(view, answered, at);
             case EngineEvent.CheckAnswered answered -> CheckSteps.decide(view, answered, at);

@@ -272,14 +272,18 @@ public final class RolloutRunner {
     }
 
     private Rollout tryToAct(RolloutId id, EngineEvent.Requested request, Seen seen) {
+        EngineEvent event =
+                request.action() == OperatorAction.RETRY_FAILED
+                        ? prepareRetry(id, request, seen)
+                        : request;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             RolloutView view =
                     stores.views()
-                            .view(id, request, surroundings.get())
+                            .view(id, event, surroundings.get())
                             .orElseThrow(() -> unknown(id));
             seen.check(view.rollout());
             Instant now = clock.instant();
-            Decision decision = RolloutDecider.decide(view, request, now);
+            Decision decision = RolloutDecider.decide(view, event, now);
             if (decision.changes().isEmpty()) {
                 // After a lost attempt somebody else was faster, perhaps with the same request.
                 throw new MyriarchException(
@@ -293,6 +297,27 @@ public final class RolloutRunner {
             }
         }
         throw lost("rollout " + id);
+    }
+
+    /**
+     * Reads the targets in parts, and before the view that is decided on: an operator who read a
+     * whole fleet after it would lose every race against the leader.
+     */
+    private EngineEvent prepareRetry(RolloutId id, EngineEvent.Requested request, Seen seen) {
+        RolloutViews views = stores.views();
+        RolloutView bare =
+                views.view(id, List.of(), surroundings.get()).orElseThrow(() -> unknown(id));
+        seen.check(bare.rollout());
+        Optional<String> refusal = ActionRules.refusal(bare, request);
+        if (refusal.isPresent()) {
+            throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
+        }
+        return new EngineEvent.RetryPrepared(
+                request,
+                Retry.among(
+                        views.needed(bare.rollout(), request).stream()
+                                .gather(Gatherers.windowFixed(CHUNK))
+                                .map(part -> views.with(bare, part))));
     }
 
     boolean write(Decision decision, String actor) {

@@ -110,7 +110,8 @@ public record RolloutView(
         return switch (event) {
             case EngineEvent.Tick _, EngineEvent.ExecutorNeeded _, EngineEvent.ExecutorAnswered _ ->
                     forTick(rollout);
-            case EngineEvent.CheckAnswered _ -> new Needed(Set.of(), false);
+            case EngineEvent.CheckAnswered _, EngineEvent.RetryPrepared _ ->
+                    new Needed(Set.of(), false);
             case EngineEvent.Requested requested ->
                     switch (requested.action()) {
                         case PAUSE, RESUME, APPROVE, OVERRIDE_FREEZE -> new Needed(Set.of(), false);

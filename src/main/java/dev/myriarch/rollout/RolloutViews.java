@@ -33,6 +33,9 @@ public interface RolloutViews {
     /** The same without the queue: waiting targets that no executor was asked for. */
     SequencedMap<AgentId, TargetStatus> outsideQueue(Rollout rollout);
 
+    /** The agents of the targets that a decision about {@code event} looks at. */
+    List<AgentId> needed(Rollout rollout, EngineEvent event);
+
     /** The agents of the targets that are {@link Rollout#unsettled}, in all waves. */
     List<AgentId> unsettled(Rollout rollout);
 

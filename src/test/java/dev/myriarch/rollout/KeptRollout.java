@@ -81,6 +81,14 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
                                             .equals(target.updatedAt()),
                             with(List.of(target), at));
             case RolloutChange.EndTargets end -> Optional.of(with(ended(end, at), at));
+            case RolloutChange.RetryTargets retry -> {
+                List<RolloutTarget> again =
+                        retry.agents().stream()
+                                .flatMap(agent -> Optional.ofNullable(targets.get(agent)).stream())
+                                .flatMap(target -> Retry.again(target, retry.at()).stream())
+                                .toList();
+                yield when(again.size() == retry.agents().size(), with(again, at));
+            }
             case RolloutChange.AddTargets(List<RolloutTarget> added) ->
                     when(
                             added.stream().noneMatch(each -> targets.containsKey(each.agent())),

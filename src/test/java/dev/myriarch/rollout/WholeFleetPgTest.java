@@ -1,6 +1,7 @@
 package dev.myriarch.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.agent.pg.AgentPopulation;
 import dev.myriarch.agent.pg.AgentStorePg;
@@ -169,6 +170,58 @@ final class WholeFleetPgTest {
         runner.tick();
         assertThat(loads.take()).containsExactly(200, 401, 200);
         assertThat(fleet.takeUpdates()).isEmpty();
+    }
+
+    @Test
+    void aRetryLoadsItsTargetsInPartsAndOnlyOnceWhenTheLeaderIsFaster() {
+        RolloutId id = allFailed(2101);
+        execute("UPDATE agents SET fleet_name = 'other' WHERE host_name = 'host-000007'");
+        WatchedDatabase watched = new WatchedDatabase(loads);
+        watched.setBefore(sql -> {
+            if (sql.equals("BEGIN")) {
+                watched.setBefore(_ -> {});
+                execute("UPDATE rollouts SET updated_at = updated_at + interval '1 second'");
+            }
+        });
+
+        Rollout after =
+                fleet.replica(watched).act(id, request(OperatorAction.RETRY_FAILED), Seen.ANYTHING);
+
+        assertThat(loads.take()).containsExactly(500, 500, 500, 500, 101);
+        assertThat(watched.takeStatements())
+                .filteredOn(sql -> sql.contains("UPDATE rollout_targets"))
+                .hasSize(2);
+        assertThat(after.state().status()).isEqualTo(RolloutStatus.RUNNING);
+        assertThat(after.counts().of(TargetStatus.PENDING)).isEqualTo(2100);
+        assertThat(after.waves().getFirst().acknowledgedFailures()).isEqualTo(1);
+    }
+
+    @Test
+    void aRetryChangesNothingWhenOneOfItsTargetsHasMovedOn() {
+        RolloutId id = allFailed(2101);
+        WatchedDatabase watched = new WatchedDatabase(fleet.database());
+        watched.setBefore(sql -> {
+            if (sql.equals("BEGIN")) {
+                execute(
+                        "UPDATE rollout_targets SET status = 'rolled_back' WHERE host_name = 'host-002101'");
+            }
+        });
+        RolloutRunner slow = fleet.replica(watched);
+
+        assertThatThrownBy(() -> slow.act(id, request(OperatorAction.RETRY_FAILED), Seen.ANYTHING))
+                .hasMessageContaining("while it was being evaluated");
+
+        assertThat(fleet.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
+        assertThat(fleet.rollout().counts().of(TargetStatus.FAILED)).isEqualTo(2100);
+    }
+
+    private RolloutId allFailed(int agents) {
+        fill(agents);
+        runner.plan();
+        execute("UPDATE rollout_targets SET status = 'failed', attempt = 1");
+        runner.tick();
+        loads.take();
+        return fleet.rollout().id();
     }
 
     private void fill(int agents) {

@@ -129,6 +129,13 @@ public final class RolloutViewsPg implements RolloutViews {
     }
 
     @Override
+    public List<AgentId> needed(Rollout rollout, EngineEvent event) {
+        return List.copyOf(
+                readStatuses(ViewSql.STATUSES, rollout, RolloutView.needed(rollout, event))
+                        .keySet());
+    }
+
+    @Override
     public List<AgentId> unsettled(Rollout rollout) {
         return List.copyOf(
                 readStatuses(ViewSql.STATUSES, rollout, new Needed(rollout.unsettled(), true))

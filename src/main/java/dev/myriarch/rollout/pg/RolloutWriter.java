@@ -6,6 +6,7 @@ import dev.myriarch.db.StoredText;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.CheckState;
 import dev.myriarch.rollout.CheckStateJson;
+import dev.myriarch.rollout.Retry;
 import dev.myriarch.rollout.Rollout;
 import dev.myriarch.rollout.RolloutChange;
 import dev.myriarch.rollout.RolloutEvent;
@@ -187,6 +188,8 @@ final class RolloutWriter {
             case RolloutChange.UpdateTarget(RolloutTarget target) ->
                     hit(TargetSql.UPDATE, update(List.of(target)));
             case RolloutChange.EndTargets end -> endTargets(end);
+            case RolloutChange.RetryTargets(List<AgentId> agents, Instant at) ->
+                    Pieces.of(agents).stream().allMatch(piece -> retry(piece, at));
             case RolloutChange.AddTargets(List<RolloutTarget> targets) -> addTargets(targets);
             case RolloutChange.AddEvent(RolloutEvent event) -> addEvent(event);
         };
@@ -314,6 +317,22 @@ final class RolloutWriter {
                                 .uuid(id.uuid())
                                 .texts(end.statuses().stream().map(TargetStatus::text).toList()));
         return true;
+    }
+
+    private boolean retry(List<AgentId> agents, Instant at) {
+        List<RolloutTarget> again =
+                jdbc
+                        .list(
+                                TargetSql.TO_RETRY,
+                                parameters ->
+                                        parameters
+                                                .uuids(agents.stream().map(AgentId::uuid).toList())
+                                                .uuid(id.uuid()),
+                                RolloutRows::target)
+                        .stream()
+                        .flatMap(target -> Retry.again(target, at).stream())
+                        .toList();
+        return jdbc.update(TargetSql.UPDATE, update(again)) == agents.size();
     }
 
     private boolean addEvent(RolloutEvent event) {

@@ -55,6 +55,16 @@ final class TargetSql {
             FROM own WHERE t.ctid = own.place AND t.updated_at = own.read_at
             """;
 
+    /** Each by its key, see {@link #UPDATE}. A retry drops the progress anyway. */
+    static final String TO_RETRY =
+            "SELECT "
+                    + BRIEF
+                    + """
+                     FROM unnest(?::uuid[]) AS wanted (id)
+                    CROSS JOIN LATERAL (SELECT * FROM rollout_targets
+                      WHERE rollout_id = (SELECT ?::uuid) AND agent_id = wanted.id LIMIT 1) t
+                    """;
+
     static final String END =
             """
             UPDATE rollout_targets SET status = ?, reason = ?, message = '', finished_at = ?,
