@@ -215,6 +215,21 @@ final class WholeFleetPgTest {
         assertThat(fleet.rollout().counts().of(TargetStatus.FAILED)).isEqualTo(2100);
     }
 
+    @Test
+    void aRollbackLoadsOnlyTheFailedTargetsThatDidNotGetBackBefore() {
+        RolloutId id = allFailed(10);
+        execute(
+                """
+                UPDATE rollout_targets SET observations = '{"returningSince": "2026-05-01T12:00:00Z"}'
+                WHERE host_name <= 'host-000003'
+                """);
+
+        act(id, OperatorAction.ROLLBACK);
+
+        assertThat(loads.take()).containsExactly(3);
+        assertThat(fleet.rollouts().targets(id)).noneMatch(ReturnRules::isLost);
+    }
+
     private RolloutId allFailed(int agents) {
         fill(agents);
         runner.plan();

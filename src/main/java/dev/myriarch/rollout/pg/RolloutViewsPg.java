@@ -60,9 +60,12 @@ public final class RolloutViewsPg implements RolloutViews {
         Needed needed = RolloutView.needed(rollout, event);
         RolloutKind kind = rollout.change().kind();
         if (event instanceof EngineEvent.Requested request) {
-            return request.action() == OperatorAction.ABORT
-                    ? underWay(rollout, needed.statuses(), around)
-                    : read(ViewSql.targetsOutsideQueue(kind), rollout, needed, around);
+            if (request.action() == OperatorAction.ABORT) {
+                return underWay(rollout, needed.statuses(), around);
+            }
+            if (request.action() == OperatorAction.ROLLBACK) {
+                return read(ViewSql.targetsForRollback(kind), rollout, needed, around);
+            }
         }
         return read(ViewSql.targets(kind), rollout, needed, around);
     }

@@ -70,9 +70,14 @@ final class ViewSql {
         return select(kind, OF_ROLLOUT) + " WHERE " + NEEDED + IN_ORDER;
     }
 
-    /** The same without the queue. */
-    static String targetsOutsideQueue(RolloutKind kind) {
-        return select(kind, OF_ROLLOUT) + " WHERE " + NEEDED + NOT_QUEUED + IN_ORDER;
+    /** The same without the queue, and of the failed ones only those that did not get back. */
+    static String targetsForRollback(RolloutKind kind) {
+        return select(kind, OF_ROLLOUT)
+                + " WHERE "
+                + NEEDED
+                + NOT_QUEUED
+                + " AND (t.status <> 'failed' OR t.observations ->> 'returningSince' IS NOT NULL)"
+                + IN_ORDER;
     }
 
     static String targetsOfAgents(RolloutKind kind) {
