@@ -61,15 +61,42 @@ final class RetentionSql {
             RETURNING id
             """;
 
+    /** Those of agents; for those of rollouts see {@link #IN_ROLLOUT}. */
     private static final String RENDERED_REFERENCES =
             """
-            SELECT unnest(ARRAY[assigned_config_hash, desired_config_hash, failed_config_hash,
-              remote_config_hash, config_proof_offer]) FROM agents
-            UNION SELECT unnest(ARRAY[from_ref, to_ref]) FROM (
-              SELECT DISTINCT t.from_ref, t.to_ref
-              FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
-              WHERE r.kind = 'config') AS changes\
+            SELECT DISTINCT unnest(ARRAY[assigned_config_hash, desired_config_hash, failed_config_hash,
+              remote_config_hash, config_proof_offer]) FROM agents\
             """;
+
+    /**
+     * One look into the index for each configuration that is due. For EXISTS, PostgreSQL may read
+     * the configurations of all kept rollouts.
+     */
+    private static final String IN_ROLLOUT =
+            "(SELECT true FROM rollout_configs WHERE rollout_configs.hash = rendered_configs.hash LIMIT 1)";
+
+    /** As {@link #deleteContent}, with rollouts. */
+    private static final String DELETE_RENDERED =
+            """
+            WITH referenced (hash) AS MATERIALIZED (%s)
+            DELETE FROM rendered_configs WHERE hash IN (
+              SELECT hash FROM rendered_configs WHERE used_at < ?
+                AND NOT EXISTS (SELECT 1 FROM referenced WHERE referenced.hash = rendered_configs.hash)
+                AND %s IS NULL
+              ORDER BY used_at LIMIT ? FOR UPDATE OF rendered_configs SKIP LOCKED)
+            """
+                    .formatted(RENDERED_REFERENCES, IN_ROLLOUT);
+
+    /** A join, because an EXISTS beside an OR may read all references for each configuration. */
+    private static final String NOTE_RENDERED =
+            """
+            WITH referenced (hash) AS MATERIALIZED (%s)
+            UPDATE rendered_configs SET used_at = ? WHERE hash IN (
+              SELECT hash FROM rendered_configs LEFT JOIN referenced USING (hash)
+              WHERE used_at < ? AND (referenced.hash IS NOT NULL OR %s)
+              ORDER BY used_at LIMIT ? FOR UPDATE OF rendered_configs SKIP LOCKED)
+            """
+                    .formatted(RENDERED_REFERENCES, IN_ROLLOUT);
 
     private static final String EFFECTIVE_REFERENCES =
             "SELECT unnest(ARRAY[effective_config_hash, config_proof_report]) FROM agents";
@@ -85,7 +112,7 @@ final class RetentionSql {
             case FINISHED_ROLLOUTS -> FINISHED_ROLLOUTS;
             case GITOPS_SYNCS -> GITOPS_SYNCS;
             case EXPIRED_KEYS -> EXPIRED_KEYS;
-            case RENDERED_CONFIGS -> deleteContent("rendered_configs", RENDERED_REFERENCES);
+            case RENDERED_CONFIGS -> DELETE_RENDERED;
             case EFFECTIVE_CONFIGS -> deleteContent("effective_configs", EFFECTIVE_REFERENCES);
             case COMPONENT_SETS -> deleteContent("component_sets", COMPONENT_REFERENCES);
             case OFFLINE_AGENTS -> throw notContent(kept);
@@ -95,7 +122,7 @@ final class RetentionSql {
     /** Parameters: now, noted before, limit. */
     static String noteUse(Kept kept) {
         return switch (kept) {
-            case RENDERED_CONFIGS -> noteUse("rendered_configs", RENDERED_REFERENCES);
+            case RENDERED_CONFIGS -> NOTE_RENDERED;
             case EFFECTIVE_CONFIGS -> noteUse("effective_configs", EFFECTIVE_REFERENCES);
             case COMPONENT_SETS -> noteUse("component_sets", COMPONENT_REFERENCES);
             case AGENT_EVENTS,

@@ -10,6 +10,7 @@ import dev.myriarch.retention.Housekeeping;
 import dev.myriarch.retention.Kept;
 import dev.myriarch.retention.RetentionPeriods;
 import dev.myriarch.testing.DirectBus;
+import dev.myriarch.testing.RowsRead;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
@@ -197,6 +198,40 @@ class HousekeepingPgTest {
         assertThat(texts("SELECT hash AS t FROM rendered_configs"))
                 .doesNotContain(hash(0))
                 .contains(hash(1), hash(4));
+    }
+
+    @Test
+    void aRolloutKeepsItsConfigurationsWithoutAnybodyReadingItsTargets()
+            throws InterruptedException {
+        for (int number = 1; number <= 3; number++) {
+            rendered(hash(number), 100);
+        }
+        rollout(1, "completed", 179);
+        execute(
+                """
+                INSERT INTO rollout_targets (rollout_id, agent_id, wave, host_name, from_ref, to_ref,
+                  status, created_at, updated_at)
+                SELECT '%s', gen_random_uuid(), 0, 'h', CASE n WHEN 1 THEN '%s' ELSE n::text END, '%s',
+                  'succeeded', now(), ?
+                FROM generate_series(1, 2000) AS n
+                """
+                        .formatted(id(1), hash(1), hash(2)),
+                179);
+
+        long rows =
+                RowsRead.during(
+                        DATABASE.database(),
+                        transaction -> {
+                            RetentionStorePg store = new RetentionStorePg(transaction);
+                            assertThat(store.delete(Kept.RENDERED_CONFIGS, NOW, 10)).isEqualTo(1);
+                            assertThat(store.noteUse(Kept.RENDERED_CONFIGS, NOW, NOW, 10))
+                                    .isEqualTo(2);
+                        });
+        assertThat(rows).isLessThan(50);
+
+        clock.advance(DAY.multipliedBy(8));
+        housekeeping(PERIODS, 1_000, 10).run();
+        assertThat(count("rendered_configs")).as("after their rollout has gone").isZero();
     }
 
     @Test

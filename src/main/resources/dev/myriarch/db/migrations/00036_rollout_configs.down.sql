@@ -1,0 +1,2 @@
+DROP FUNCTION rollout_configs_add, rollout_configs_change CASCADE;
+DROP TABLE rollout_configs;
