@@ -27,6 +27,12 @@ final class Connections {
             WHERE name = 'default_toast_compression' AND 'lz4' = ANY (enumvals)
             """;
 
+    /**
+     * PostgreSQL compiles a statement each time it expects much work, which takes longer than any
+     * of ours runs. Its estimates grow with the fleet.
+     */
+    private static final String NO_COMPILING = "SET jit = off";
+
     private final DatabaseUrl url;
     private final String applicationName;
     private final Duration connectTimeout;
@@ -156,6 +162,7 @@ final class Connections {
                                             .formatted(limit.getKey(), limit.getValue().toMillis()))
                             .collect(Collectors.joining("; ")));
             statement.execute(FAST_COMPRESSION);
+            statement.execute(NO_COMPILING);
             long network =
                     statementTimeout.isZero() ? 0 : statementTimeout.plus(networkGrace).toMillis();
             connection.setNetworkTimeout(Runnable::run, Math.toIntExact(network));

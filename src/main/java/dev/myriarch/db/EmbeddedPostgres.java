@@ -165,7 +165,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "unix_socket_directories=",
                         "timezone=UTC",
                         "log_timezone=UTC",
-                        "jit=off",
                         // Neither statements nor values of rows get into the log.
                         "log_min_error_statement=panic",
                         "log_error_verbosity=terse"));
