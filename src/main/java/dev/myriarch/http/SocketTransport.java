@@ -122,6 +122,15 @@ final class SocketTransport implements Transport {
     }
 
     @Override
+    public boolean hasArrived() {
+        try {
+            return channel.socket().getInputStream().available() > 0;
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
+    @Override
     public int readNow(ByteBuffer target, LoopBuffers buffers) throws IOException {
         return channel.read(target);
     }

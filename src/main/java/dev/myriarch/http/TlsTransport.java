@@ -274,6 +274,11 @@ final class TlsTransport implements Transport {
     }
 
     @Override
+    public boolean hasArrived() {
+        return input.hasPlain() || input.hasRecords() || raw.hasArrived();
+    }
+
+    @Override
     public int readNow(ByteBuffer target, LoopBuffers buffers) throws IOException {
         return loop.readNow(engine(), target, buffers);
     }

@@ -42,6 +42,11 @@ interface Transport extends ByteSource {
     /** True when there is something that only {@link #read} deals with, the end among others. */
     boolean hasInput();
 
+    /** Whether bytes have come that nobody has read yet. For the thread that reads. */
+    default boolean hasArrived() {
+        return false;
+    }
+
     /**
      * On the loop: reads what is there, -1 at the end. Nothing may be read although something has
      * arrived, see {@link #hasInput}.

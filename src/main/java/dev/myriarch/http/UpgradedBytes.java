@@ -60,6 +60,11 @@ final class UpgradedBytes implements UpgradedConnection {
         }
     }
 
+    @Override
+    public boolean hasArrived() {
+        return buffered.hasRemaining() || connection.transport().hasArrived();
+    }
+
     /** From now on silence counts. */
     void listen() {
         connection.silence(silenceLimit, onSilence);

@@ -13,6 +13,11 @@ public interface UpgradedConnection {
     /** Reads at least one byte into the buffer, or returns -1 at the end of the stream. */
     int read(ByteBuffer target) throws IOException;
 
+    /** Whether bytes have come that nobody has read yet. For the thread that reads. */
+    default boolean hasArrived() {
+        return false;
+    }
+
     /** Writes all remaining bytes of the buffers. */
     void write(ByteBuffer... sources) throws IOException;
 

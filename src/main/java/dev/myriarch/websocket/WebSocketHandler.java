@@ -1,5 +1,6 @@
 package dev.myriarch.websocket;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,19 @@ public interface WebSocketHandler {
 
     /** A whole binary message. */
     void binary(byte[] message);
+
+    /**
+     * Whether this binary message goes to {@link #burst} instead, with those that have arrived
+     * behind it when this returns. May wait a moment for them.
+     */
+    default boolean beginsBurst(byte[] message) {
+        return false;
+    }
+
+    /** One or more whole binary messages, in their order. */
+    default void burst(List<byte[]> messages) {
+        messages.forEach(this::binary);
+    }
 
     /**
      * A whole binary message, offered before {@link #binary} on a thread that serves many

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -133,11 +134,21 @@ final class WebSocketSession implements WebSocket, Resting {
 
     private Optional<WebSocketHandler.CloseCause> readAll(FrameInput input, MessageReader reader)
             throws IOException {
+        BurstReader bursts =
+                new BurstReader(
+                        reader,
+                        () -> !input.isEmpty() || connection.hasArrived(),
+                        options.memory());
+        Optional<Incoming> ahead = Optional.empty();
         while (true) {
-            if (input.isEmpty() && reader.betweenMessages() && connection.rest(this)) {
+            if (ahead.isEmpty()
+                    && input.isEmpty()
+                    && reader.betweenMessages()
+                    && connection.rest(this)) {
                 return Optional.empty();
             }
-            Incoming incoming = reader.read();
+            Incoming incoming = ahead.isPresent() ? ahead.get() : reader.read();
+            ahead = Optional.empty();
             switch (incoming) {
                 case Incoming.Close(CloseFrame frame) -> {
                     return Optional.of(peerClosed(frame));
@@ -146,13 +157,26 @@ final class WebSocketSession implements WebSocket, Resting {
                     return Optional.of(ended("the connection ended without a closing handshake"));
                 }
                 case Incoming.Text(String text) when out.isOpen() -> handler.text(text);
-                case Incoming.Binary(byte[] payload) when out.isOpen() -> handler.binary(payload);
+                case Incoming.Binary(byte[] payload) when out.isOpen() -> {
+                    if (handler.beginsBurst(payload)) {
+                        ahead = bursts.read(payload, this::burst);
+                    } else {
+                        handler.binary(payload);
+                    }
+                }
                 case Incoming.Ping(byte[] payload) when out.isOpen() ->
                         out.sendUnlessClosing(Opcode.PONG, payload);
                 case Incoming.Text _, Incoming.Binary _, Incoming.Ping _, Incoming.Pong _ -> {
                     // After our close frame nothing counts any more but that of the peer.
                 }
             }
+        }
+    }
+
+    /** It may have begun to close while the burst came. */
+    private void burst(List<byte[]> messages) {
+        if (out.isOpen()) {
+            handler.burst(messages);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.myriarch.websocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -65,17 +66,31 @@ public final class WebSocketTraffic {
 
         @Override
         public void binary(byte[] message) {
-            receivedMessages.increment();
-            receivedBytes.add(message.length);
+            count(message);
             handler.binary(message);
+        }
+
+        @Override
+        public boolean beginsBurst(byte[] message) {
+            return handler.beginsBurst(message);
+        }
+
+        @Override
+        public void burst(List<byte[]> messages) {
+            messages.forEach(this::count);
+            handler.burst(messages);
+        }
+
+        private void count(byte[] received) {
+            receivedMessages.increment();
+            receivedBytes.add(received.length);
         }
 
         @Override
         public Optional<byte[]> answerNow(byte[] message) {
             Optional<byte[]> answer = handler.answerNow(message);
             if (answer.isPresent()) {
-                receivedMessages.increment();
-                receivedBytes.add(message.length);
+                count(message);
                 sentMessages.increment();
                 sentBytes.add(answer.get().length);
             }
@@ -84,8 +99,7 @@ public final class WebSocketTraffic {
 
         @Override
         public void text(String message) {
-            receivedMessages.increment();
-            receivedBytes.add(message.getBytes(StandardCharsets.UTF_8).length);
+            count(message.getBytes(StandardCharsets.UTF_8));
             handler.text(message);
         }
 
