@@ -30,7 +30,7 @@ final class AgentListingPg {
 
     AgentPage list(AgentQuery query) {
         if (WorstFirst.serves(query)) {
-            WorstFirst ids = WorstFirst.of(query);
+            WorstFirst ids = WorstFirst.of(query, query.offset() + query.limit());
             return page(query, pageSql(query, ids.sql()), ids.binder());
         }
         AgentFilter filter = AgentFilter.of(query);
@@ -97,17 +97,22 @@ final class AgentListingPg {
 
     AgentMap map(AgentQuery query, int limit) {
         AgentFilter filter = AgentFilter.of(query);
+        String condition = filter.sql();
+        Jdbc.Binder binder = filter.binder();
+        if (AgentCountsPg.know(query)) {
+            WorstFirst ids = WorstFirst.of(query, limit);
+            condition = "agent_id = ANY (ARRAY(%s LIMIT %d))".formatted(ids.sql(), limit);
+            binder = ids.binder();
+        }
         List<AgentMap.Cell> cells =
                 jdbc.list(
-                        "SELECT agent_id, host_name, fleet, state FROM %s WHERE %s ORDER BY %s LIMIT ?"
+                        "SELECT agent_id, host_name, fleet, state FROM %s WHERE %s ORDER BY %s LIMIT %d"
                                 .formatted(
                                         LISTING,
-                                        filter.sql(),
-                                        AgentFilter.listedOrder("state").orElseThrow()),
-                        parameters -> {
-                            filter.binder().bind(parameters);
-                            parameters.integer(limit);
-                        },
+                                        condition,
+                                        AgentFilter.listedOrder(AgentFilter.BY_STATE).orElseThrow(),
+                                        limit),
+                        binder,
                         row ->
                                 new AgentMap.Cell(
                                         new AgentId(row.uuid("agent_id")),

@@ -4,69 +4,81 @@ import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.db.Jdbc;
 
 /**
- * Finds a page of the list that puts the worst agents first, without sorting the fleet. The counts
- * tell in which state the page ends. If many agents are in that state, they come from the index of
- * host names. Collectors in a rare trouble come from their own table, and only other rare states
- * need a scan.
+ * Finds the beginning of the list that puts the worst agents first, without sorting the fleet. The
+ * counts tell which states it has. Collectors that are not ok come from their own table, in order.
+ * If many agents are in the last state, they come from the index of host names. Only rare states of
+ * other agents, and filters that few of a large trouble pass, need a scan.
  *
- * @param sql selects the ids, in order, up to the end of the page
+ * @param sql selects the ids, in order, up to the end that was asked for
  */
 record WorstFirst(String sql, Jdbc.Binder binder) {
-
     /**
-     * Filling a page of 50 from the index reads 50 * total / agents rows; finding all of a trouble
+     * Filling a page of 50 from the index reads 50 * total / agents rows; finding all of a state
      * reads 2 * agents.
      */
     private static final int BREAK_EVEN = 25;
+
+    /** Looking an agent up costs as much as scanning so many. */
+    private static final int LOOKUP = 4;
+
+    /** The statement has the condition so often. */
+    private static final int CONDITIONS = 4;
 
     static boolean serves(AgentQuery query) {
         return query.sort().equals(AgentFilter.BY_STATE) && AgentCountsPg.know(query);
     }
 
-    static WorstFirst of(AgentQuery query) {
+    /**
+     * @param end how many agents are wanted, from the first one on
+     */
+    static WorstFirst of(AgentQuery query, int end) {
         AgentFilter filter = AgentCountsPg.filter(query);
-        int end = query.offset() + query.limit();
         return new WorstFirst(
                 sql(filter),
                 parameters -> {
-                    filter.binder().bind(parameters);
                     parameters.integer(end);
-                    filter.binder().bind(parameters);
-                    filter.binder().bind(parameters);
-                    filter.binder().bind(parameters);
-                    parameters.integer(end);
+                    for (int condition = 0; condition < CONDITIONS; condition++) {
+                        filter.binder().bind(parameters);
+                    }
                 });
     }
 
     private static String sql(AgentFilter filter) {
         return """
-        WITH reached AS MATERIALIZED (
-                 SELECT state, CASE
-                     WHEN before = max(before) OVER () AND agents * agents >= %3$d * total THEN 'index'
-                     WHEN is_trouble THEN 'aside'
-                     ELSE 'scan' END AS way
-                 FROM (
-                   SELECT state, sum(agents) AS agents, bool_and(collector_is_troubled(kind, state)) AS is_trouble,
-                     sum(sum(agents)) OVER (ORDER BY %1$s) - sum(agents) AS before, sum(sum(agents)) OVER () AS total
-                   FROM agent_counts AS listing WHERE %2$s GROUP BY state HAVING sum(agents) > 0) AS states
-                 WHERE before < ?)
-               SELECT agent_id FROM (
-                 SELECT listing.* FROM troubled_collectors AS troubled CROSS JOIN LATERAL (
-                   SELECT agent_id, state, host_name FROM agent_listing AS listing
-                   WHERE agent_id = troubled.agent_id AND %2$s LIMIT 1) AS listing
-                 WHERE EXISTS (SELECT FROM reached WHERE way = 'aside')
-                   AND troubled.state = ANY (ARRAY(SELECT state FROM reached WHERE way = 'aside'))
-                 UNION ALL
-                 SELECT agent_id, state, host_name FROM agent_listing AS listing
-                 WHERE EXISTS (SELECT FROM reached WHERE way = 'scan')
-                   AND state = ANY (ARRAY(SELECT state FROM reached WHERE way = 'scan')) AND %2$s
-                 UNION ALL (
-                   SELECT agent_id, state, host_name FROM agent_listing AS listing
-                   WHERE EXISTS (SELECT FROM reached WHERE way = 'index')
-                     AND state = (SELECT state FROM reached WHERE way = 'index') AND %2$s
-                   ORDER BY lower(host_name), agent_id LIMIT ?)) AS listing
-               ORDER BY %1$s, lower(host_name), agent_id
+        WITH page AS (SELECT ?::integer AS last),
+        causes AS MATERIALIZED (
+          SELECT state, cause, collector_is_unsettled(kind, state) AS is_aside,
+            sum(agents) FILTER (WHERE %2$s) AS agents, sum(agents) AS everybody
+          FROM agent_counts AS listing GROUP BY 1, 2, 3),
+        reached AS MATERIALIZED (
+          SELECT state, CASE
+              WHEN is_aside AND everybody * LEAST(agents, last)
+                <= agents * GREATEST((SELECT sum(everybody) FROM causes) / %4$d, last) THEN 'aside'
+              WHEN before = max(before) OVER () AND agents * agents >= %3$d * total THEN 'index'
+              ELSE 'scan' END AS way
+          FROM page, (
+            SELECT state, sum(agents) AS agents, sum(everybody) AS everybody, bool_and(is_aside) AS is_aside,
+              sum(sum(agents)) OVER (ORDER BY %1$s) - sum(agents) AS before, sum(sum(agents)) OVER () AS total
+            FROM causes AS listing WHERE agents > 0 GROUP BY state) AS states
+          WHERE before < last)
+        SELECT agent_id FROM (
+          SELECT found.* FROM causes JOIN reached USING (state) CROSS JOIN LATERAL (
+            SELECT agent_id, state, host_name FROM troubled_collectors AS aside
+            WHERE state = causes.state AND hashtext(cause) = hashtext(causes.cause) AND cause = causes.cause
+              AND (SELECT %2$s FROM agent_listing AS listing WHERE agent_id = aside.agent_id)
+            ORDER BY lower(host_name), agent_id LIMIT (SELECT last FROM page)) AS found
+          WHERE way = 'aside' AND agents > 0
+          UNION ALL
+          SELECT agent_id, state, host_name FROM agent_listing AS listing
+          WHERE EXISTS (SELECT FROM reached WHERE way = 'scan')
+            AND state = ANY (ARRAY(SELECT state FROM reached WHERE way = 'scan')) AND %2$s
+          UNION ALL (
+            SELECT agent_id, state, host_name FROM agent_listing AS listing
+            WHERE EXISTS (SELECT FROM reached WHERE way = 'index')
+              AND state = (SELECT state FROM reached WHERE way = 'index') AND %2$s
+            ORDER BY lower(host_name), agent_id LIMIT (SELECT last FROM page))) AS listing
+        ORDER BY %1$s, lower(host_name), agent_id
         """
-                .formatted(AgentFilter.SEVERITY, filter.sql(), BREAK_EVEN);
+                .formatted(AgentFilter.SEVERITY, filter.sql(), BREAK_EVEN, LOOKUP);
     }
 }

@@ -3,6 +3,7 @@ package dev.myriarch.agent.pg;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.Agent;
+import dev.myriarch.agent.AgentMap;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentState;
 import dev.myriarch.agent.ListPosition;
@@ -233,6 +234,9 @@ class GrowthPgTest {
                         .forEach(agent -> paged.add(agent.id()));
             }
             assertThat(paged).isNotEmpty().isEqualTo(sorted);
+            assertThat(store.map(query, 30).cells())
+                    .map(AgentMap.Cell::id)
+                    .isEqualTo(sorted.subList(0, 30));
         }
     }
 
@@ -249,6 +253,38 @@ class GrowthPgTest {
                                         assertThat(new AgentStorePg(each).list(query).items())
                                                 .hasSize(5)))
                 .isLessThan(2 * counts + AGENTS / 10);
+    }
+
+    @Test
+    void theWorstFirstReadLittleWhileARolloutGoesThroughTheHostNames() {
+        try (TestDatabase own = TestDatabase.create()) {
+            Database database = own.database();
+            AgentPopulation.fill(database, AGENTS);
+            String threeQuartersHaveIt =
+                    """
+                    UPDATE agents SET kind = 'collector', online = TRUE, healthy = TRUE, fleet_name = 'all',
+                      assigned_config_hash = repeat('b', 64), failed_config_hash = NULL,
+                      desired_config_hash = repeat(CASE WHEN host_name < 'host-001500' THEN 'b' ELSE 'a' END, 64),
+                      remote_config_hash = repeat('b', 64), remote_config_status = 'applied', config_proof = 'unknown'
+                    """;
+            assertThat(database.update(threeQuartersHaveIt, Jdbc.Binder.NONE)).isEqualTo(AGENTS);
+            new AgentCountsPg(database).sumUp();
+            int _ = database.update("VACUUM (ANALYZE, INDEX_CLEANUP ON)", Jdbc.Binder.NONE);
+            AgentQuery query = AgentQuery.ofKinds(List.of("collector")).page("state", 5, 0);
+
+            long read =
+                    RowsRead.during(
+                            database,
+                            each -> {
+                                AgentStorePg store = new AgentStorePg(each);
+                                assertThat(store.list(query).items()).hasSize(5);
+                                assertThat(store.map(query, 5).cells())
+                                        .map(AgentMap.Cell::state)
+                                        .containsOnly(AgentState.WAITING);
+                            });
+
+            assertThat(read).isLessThan(AGENTS / 4);
+        }
     }
 
     @Test
