@@ -39,6 +39,9 @@ public sealed interface AgentWrite {
 
     record RemoteConfig(Reported.RemoteConfig status) implements AgentWrite {}
 
+    /** It counts for as long as the agent has its offer and its report. */
+    record Proof(ConfigProof proof) implements AgentWrite {}
+
     /** The hash was offered once more, as an operator wanted: from now on its failures count. */
     record Offered(ConfigHash hash) implements AgentWrite {}
 

@@ -148,6 +148,10 @@ final class AgentSession {
         state = next;
     }
 
+    Instant refreshedAt() {
+        return state.refreshedAt();
+    }
+
     boolean isBridge() {
         return state.agent().kind() == AgentKind.BRIDGE;
     }

@@ -26,8 +26,12 @@ final class Answers {
     private Answers() {}
 
     static ServerToAgent.Builder to(AgentId id) {
+        return to(ByteString.copyFrom(id.toBytes()));
+    }
+
+    static ServerToAgent.Builder to(ByteString uid) {
         return ServerToAgent.newBuilder()
-                .setInstanceUid(ByteString.copyFrom(id.toBytes()))
+                .setInstanceUid(uid)
                 .setCapabilities(Capabilities.OF_SERVER);
     }
 

@@ -16,6 +16,9 @@ final class Backlog {
     /** Enough to fill the groups in which agents are read and written. */
     static final int MOST = 100;
 
+    /** More than come with one {@link Beat} at the default rate, or with its burst. */
+    static final int LONG = 5 * MOST;
+
     /**
      * An offer may be the way back from a bad configuration, so it goes first until reports wait
      * this long.
@@ -38,6 +41,11 @@ final class Backlog {
 
     private final AtomicLong openBytes = new AtomicLong();
     private final Workplaces places = new Workplaces(MOST, PATIENCE);
+    private final Beat beat = new Beat(System::nanoTime);
+
+    Beat beat() {
+        return beat;
+    }
 
     /** Works on a message of this size when its turn has come. */
     <T> T work(int bytes, Supplier<T> work) {
@@ -59,12 +67,18 @@ final class Backlog {
         openBytes.addAndGet(-bytes);
     }
 
+    /** Messages and bursts that wait for their turn. */
+    int waiting() {
+        return places.waiting();
+    }
+
     boolean holdsUpPushes() {
-        return places.delay().compareTo(LATE) > 0 || (isLong() && openBytes.get() > MOST_BYTES);
+        return places.delay().compareTo(LATE) > 0
+                || (open.get() > MOST && openBytes.get() > MOST_BYTES);
     }
 
     boolean isLong() {
-        return open.get() > MOST;
+        return open.get() > LONG;
     }
 
     /** Waits while reports are late, for some seconds at most. */

@@ -1,16 +1,19 @@
 package dev.myriarch.opamp;
 
 import dev.myriarch.agent.AgentEventType;
+import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
+import dev.myriarch.opamp.AgentMessage.EffectiveConfigReport;
 import dev.myriarch.redaction.ConfigText;
 import dev.myriarch.redaction.SecretRedactor;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,25 +48,46 @@ final class ConfigProver {
     }
 
     /**
+     * Adds the comparison that was made beforehand when it is due now, which saves it a write of
+     * its own. The caller has the turn.
+     */
+    MessageDecision withEarlyProof(AgentSession session, MessageDecision decision) {
+        KnownAgent agent = decision.state().agent();
+        Optional<ConfigProof> proof =
+                agent.uncompared()
+                        .flatMap(report ->
+                                session.takeEarlyProof()
+                                        .filter(early -> early.report().equals(report)))
+                        .filter(early ->
+                                agent.wanted().desired().equals(Optional.of(early.offer())));
+        if (proof.isEmpty()) {
+            return decision;
+        }
+        ConfigProof early = proof.get();
+        metrics.compared(early.result().text());
+        return decision.with(
+                new AgentWrite.Proof(early),
+                compared(decision.state(), early.offer(), early.report(), early.result()));
+    }
+
+    /**
      * Compares when something new is to be compared; true when it was. A comparison that fails does
      * not fail the message. The caller has the turn.
      */
-    boolean prove(AgentSession session, AgentMessage message, Instant now) {
+    boolean prove(AgentSession session, List<AgentMessage> messages, Instant now) {
+        Optional<EffectiveConfigReport> latest = latestReport(messages);
         KnownAgent agent = session.state().agent();
         Optional<ConfigHash> report = agent.uncompared();
         if (report.isEmpty()) {
-            compareEarly(session, message);
+            compareEarly(session, latest);
             return false;
         }
         ConfigHash offer = agent.wanted().desired().orElseThrow();
         try {
-            Optional<ConfigProof> proof =
-                    session.takeEarlyProof()
-                            .filter(early ->
-                                    early.offer().equals(offer)
-                                            && early.report().equals(report.get()))
-                            .or(() -> compare(offer, report.get(), message));
-            compared(session, offer, report.get(), proof.map(ConfigProof::result));
+            Optional<ConfigProof> proof = compare(offer, report.get(), latest);
+            ConfigProof.Result result =
+                    proof.map(ConfigProof::result).orElse(ConfigProof.Result.UNKNOWN);
+            session.state(compared(session.state(), offer, report.get(), result));
             if (proof.isEmpty() || !inventory.store().storeProof(session.id(), proof.get())) {
                 return false;
             }
@@ -72,18 +96,28 @@ final class ConfigProver {
             return true;
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "agent " + session.id() + ": the comparison failed", e);
-            compared(session, offer, report.get(), Optional.empty());
+            session.state(
+                    compared(session.state(), offer, report.get(), ConfigProof.Result.UNKNOWN));
             return false;
         }
+    }
+
+    /** The last effective configuration that came as a tree; a repeat of it comes without. */
+    private static Optional<EffectiveConfigReport> latestReport(List<AgentMessage> messages) {
+        for (AgentMessage message : messages.reversed()) {
+            Optional<EffectiveConfigReport> report = message.report().effectiveConfig();
+            if (report.isPresent() && report.get().tree().isPresent()) {
+                return report;
+            }
+        }
+        return Optional.empty();
     }
 
     /**
      * A supervisor reports the new configuration seconds before it says that it applied it.
      * Comparing now saves reading and parsing it again then.
      */
-    private void compareEarly(AgentSession session, AgentMessage message) {
-        Optional<AgentMessage.EffectiveConfigReport> report =
-                message.report().effectiveConfig().filter(each -> each.tree().isPresent());
+    private void compareEarly(AgentSession session, Optional<EffectiveConfigReport> report) {
         Optional<ConfigHash> offer = report.flatMap(_ -> session.state().agent().applying());
         if (offer.isEmpty()) {
             return;
@@ -91,7 +125,7 @@ final class ConfigProver {
         try {
             // Only without differences: an agent decides how much memory those take.
             session.earlyProof(
-                    compare(offer.get(), report.orElseThrow().hash(), message)
+                    compare(offer.get(), report.orElseThrow().hash(), report)
                             .filter(proof -> proof.differences().isEmpty()));
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "agent " + session.id() + ": the comparison is postponed", e);
@@ -100,17 +134,15 @@ final class ConfigProver {
 
     /** Empty when one of them is gone. */
     private Optional<ConfigProof> compare(
-            ConfigHash offer, ConfigHash report, AgentMessage message) {
+            ConfigHash offer, ConfigHash report, Optional<EffectiveConfigReport> latest) {
         Optional<byte[]> body = inventory.rendered().find(offer);
         if (body.isEmpty()) {
             return Optional.empty();
         }
         Optional<RunningConfig.Offer> offered = read(offer, body.get());
         Optional<Value> atHand =
-                message.report()
-                        .effectiveConfig()
-                        .filter(each -> each.hash().equals(report))
-                        .flatMap(AgentMessage.EffectiveConfigReport::tree);
+                latest.filter(each -> each.hash().equals(report))
+                        .flatMap(EffectiveConfigReport::tree);
         if (atHand.isPresent()) {
             return Optional.of(RunningConfig.compare(offer, offered, report, atHand));
         }
@@ -136,24 +168,13 @@ final class ConfigProver {
     }
 
     /** Heartbeats do not compare again; the next refresh of the session looks whether it is so. */
-    private static void compared(
-            AgentSession session,
-            ConfigHash offer,
-            ConfigHash report,
-            Optional<ConfigProof.Result> result) {
-        KnownAgent agent = session.state().agent();
-        session.state(
-                session.state()
-                        .withAgent(
-                                agent.withContents(
-                                        agent.contents()
-                                                .withCompared(
-                                                        new KnownAgent.Compared(
-                                                                offer,
-                                                                report,
-                                                                result.orElse(
-                                                                        ConfigProof.Result
-                                                                                .UNKNOWN))))));
+    private static SessionState compared(
+            SessionState state, ConfigHash offer, ConfigHash report, ConfigProof.Result result) {
+        KnownAgent.Contents contents =
+                state.agent()
+                        .contents()
+                        .withCompared(new KnownAgent.Compared(offer, report, result));
+        return state.withAgent(state.agent().withContents(contents));
     }
 
     /** A difference is told once for each offer, however often the agent reports it. */

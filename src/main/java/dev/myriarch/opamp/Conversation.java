@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -65,15 +66,44 @@ final class Conversation {
         record Close(ServerToAgent last, String reason) implements Reply {}
     }
 
+    /** Whether it speaks for an agent. */
+    boolean hasBegun() {
+        return !sessions.isEmpty();
+    }
+
+    /** Whether both only report how one agent is, whose identity is settled. */
+    boolean takesTogether(AgentToServer first, AgentToServer later) {
+        return isReport(first)
+                && isReport(later)
+                && first.getInstanceUid().equals(later.getInstanceUid())
+                && MessageMapper.id(first.getInstanceUid())
+                        .filter(sessions::containsKey)
+                        .isPresent();
+    }
+
+    private static boolean isReport(AgentToServer wire) {
+        return !wire.hasAgentDescription() && !wire.hasAgentDisconnect() && wire.getFlags() == 0;
+    }
+
     Reply receive(AgentToServer wire) {
-        Optional<AgentMessage> mapped = mapper.map(wire);
-        if (mapped.isEmpty()) {
+        return receive(List.of(wire));
+    }
+
+    /**
+     * @param burst one message, or several that it {@link #takesTogether}
+     * @return the reply to the last one
+     */
+    Reply receive(List<AgentToServer> burst) {
+        List<AgentMessage> messages =
+                burst.stream().flatMap(wire -> mapper.map(wire).stream()).toList();
+        if (messages.isEmpty()) {
             return new Reply.Answer(
                     Answers.badRequest(
-                            wire.getInstanceUid(), "instance_uid must be 16 bytes, a UUID"));
+                            burst.getFirst().getInstanceUid(),
+                            "instance_uid must be 16 bytes, a UUID"));
         }
-        AgentMessage message = mapped.get();
-        return LogContext.call(LogContext.Field.AGENT, message.id(), () -> receive(wire, message));
+        AgentId id = messages.getFirst().id();
+        return LogContext.call(LogContext.Field.AGENT, id, () -> replyOrAskAgain(id, messages));
     }
 
     /**
@@ -90,18 +120,17 @@ final class Conversation {
         }
     }
 
-    private Reply receive(AgentToServer wire, AgentMessage message) {
-
+    private Reply replyOrAskAgain(AgentId id, List<AgentMessage> messages) {
         try {
-            return receive(message);
+            return reply(id, messages);
         } catch (RuntimeException e) {
-            manager.failures().warn("agent " + message.id(), "a message failed", e);
-            return new Reply.Answer(Answers.unavailable(wire.getInstanceUid(), RETRY));
+            manager.failures().warn("agent " + id, "a message failed", e);
+            return new Reply.Answer(Answers.unavailable(uid(id), RETRY));
         }
     }
 
-    private Reply receive(AgentMessage message) {
-        AgentId id = message.id();
+    private Reply reply(AgentId id, List<AgentMessage> messages) {
+        AgentMessage message = messages.getFirst();
         if (message.requestsUid()) {
             return newIdentity(id);
         }
@@ -122,7 +151,7 @@ final class Conversation {
             }
             return open(message);
         }
-        return process(session, message);
+        return process(session, messages);
     }
 
     /** True when the connection spoke for another agent and nobody issued this UID. */
@@ -143,7 +172,7 @@ final class Conversation {
                 speaker = Optional.of(message.id());
                 endRenamed(message.id());
                 remember(sessions, message.id(), session);
-                yield process(session, message);
+                yield process(session, List.of(message));
             }
             case SessionManager.Opening.Clone(boolean flapping) -> {
                 if (flapping) {
@@ -160,8 +189,9 @@ final class Conversation {
         };
     }
 
-    private Reply process(AgentSession session, AgentMessage message) {
-        return switch (manager.process(session, peer, message)) {
+    private Reply process(AgentSession session, List<AgentMessage> messages) {
+        AgentMessage message = messages.getLast();
+        return switch (manager.process(session, peer, messages)) {
             case SessionManager.Processed.Answered(ServerToAgent answer) -> {
                 if (message.disconnects()) {
                     sessions.remove(message.id());

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,11 +21,14 @@ import java.util.stream.Stream;
  * few seconds. Thread-safe.
  */
 final class CredentialWatch {
+    static final String ENDED = "the credential was revoked or has expired";
+
     private final AgentAuthenticator authenticator;
     private final AgentSessions sessions;
     private final Collection<OpampConnection> connections;
     private final SessionManager manager;
     private final InstantSource clock;
+    private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
 
     CredentialWatch(
             AgentAuthenticator authenticator,
@@ -36,6 +41,31 @@ final class CredentialWatch {
         this.connections = connections;
         this.manager = manager;
         this.clock = clock;
+    }
+
+    /** A poll that was let in, and may wait in line for half a minute. */
+    final class Poll implements AutoCloseable {
+        private final Peer peer;
+        private volatile boolean ended;
+
+        private Poll(Peer peer) {
+            this.peer = peer;
+        }
+
+        boolean hasEnded() {
+            return ended;
+        }
+
+        @Override
+        public void close() {
+            polls.remove(this);
+        }
+    }
+
+    Poll watch(Peer peer) {
+        Poll poll = new Poll(peer);
+        polls.add(poll);
+        return poll;
     }
 
     /** Looks once; when the store does not answer, those with a token stay until it does. */
@@ -63,11 +93,13 @@ final class CredentialWatch {
 
     /** Of connections, and of agents that poll. */
     private List<Peer> peers() {
-        return Stream.concat(
+        return Stream.of(
                         connections.stream().map(OpampConnection::peer),
+                        polls.stream().map(poll -> poll.peer),
                         sessions.all().stream()
                                 .filter(session -> session.channel().isEmpty())
                                 .map(AgentSession::peer))
+                .flatMap(Function.identity())
                 .toList();
     }
 
@@ -75,6 +107,11 @@ final class CredentialWatch {
         for (OpampConnection connection : connections) {
             if (whose.test(connection.peer())) {
                 manager.pushes().later(() -> connection.credentialEnded(ending));
+            }
+        }
+        for (Poll poll : polls) {
+            if (whose.test(poll.peer)) {
+                poll.ended = true;
             }
         }
         for (AgentSession session : sessions.all()) {

@@ -2,6 +2,7 @@ package dev.myriarch.opamp;
 
 import dev.myriarch.agent.AgentWrite;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What follows from a message, before the answer is built.
@@ -20,5 +21,24 @@ record MessageDecision(
         boolean requestComponents) {
     MessageDecision {
         changes = List.copyOf(changes);
+    }
+
+    static MessageDecision nothing(SessionState state) {
+        return new MessageDecision(state, List.of(), false, false, false);
+    }
+
+    /** This and the decision that was made on its state, as one. */
+    MessageDecision then(MessageDecision next) {
+        return new MessageDecision(
+                next.state,
+                Stream.concat(changes.stream(), next.changes.stream()).toList(),
+                assign || next.assign,
+                requestFullState || next.requestFullState,
+                requestComponents || next.requestComponents);
+    }
+
+    /** The same with one more change, which leads to {@code next}. */
+    MessageDecision with(AgentWrite change, SessionState next) {
+        return then(new MessageDecision(next, List.of(change), false, false, false));
     }
 }

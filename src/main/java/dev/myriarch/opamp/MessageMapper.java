@@ -53,7 +53,7 @@ final class MessageMapper {
                                 report(id, message)));
     }
 
-    private static Optional<AgentId> id(ByteString uid) {
+    static Optional<AgentId> id(ByteString uid) {
         return uid.size() == UID_BYTES
                 ? AgentId.ofBytes(uid.toByteArray())
                         .filter(id ->

@@ -11,7 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes one message of a session through decision, writes, assignment and answer. Thread-safe. */
+/** Takes messages of a session through decision, writes, assignment and answer. Thread-safe. */
 final class MessageProcessor {
     private static final Duration ASK_AGAIN = Duration.ofSeconds(60);
 
@@ -56,34 +56,40 @@ final class MessageProcessor {
             OperatorRequests requests) {}
 
     /**
-     * Processes a message; the caller has the turn. When it fails, the session asks for the full
-     * state with its next answer, because the agent does not send what was lost again.
+     * Decides about messages one after the other, and writes and answers once; the caller has the
+     * turn. When it fails, the session asks for the full state with its next answer, because the
+     * agent does not send what was lost again.
      */
-    ServerToAgent process(AgentSession session, AgentMessage message) {
+    ServerToAgent process(AgentSession session, List<AgentMessage> messages) {
         boolean done = false;
         try {
-            ServerToAgent answer = prepareAndAnswer(session, message, clock.instant());
+            ServerToAgent answer = prepareAndAnswer(session, messages, clock.instant());
             done = true;
             return answer;
         } finally {
             if (!done) {
-                session.state(
-                        session.state().withSequence(message.sequence()).withFullStateWanted(true));
+                long last = messages.getLast().sequence();
+                session.state(session.state().withSequence(last).withFullStateWanted(true));
             }
         }
     }
 
     private ServerToAgent prepareAndAnswer(
-            AgentSession session, AgentMessage message, Instant now) {
-        heard(session, message, now);
+            AgentSession session, List<AgentMessage> messages, Instant now) {
+        messages.forEach(message -> heard(session, message, now));
         boolean fresh = refresh.readWhenDue(session, now);
         steps.requests().takeResync(session);
-        MessageDecision decision = decide(session, message, now);
-        if (!decision.changes().isEmpty() && !changes.tryAcquire(session.id().toString())) {
-            throw new IllegalStateException(
-                    "the agent is reporting changes too often and is being throttled");
+        Origin origin = writer.origin(session);
+        MessageDecision all = MessageDecision.nothing(session.state());
+        for (AgentMessage message : messages) {
+            MessageDecision next = MessageDecider.decide(all.state(), message, origin, now);
+            if (!next.changes().isEmpty() && !changes.tryAcquire(session.id().toString())) {
+                throw new IllegalStateException(
+                        "the agent is reporting changes too often and is being throttled");
+            }
+            all = all.then(next);
         }
-        return answer(session, message, decision, fresh, now);
+        return answer(session, messages, steps.prover().withEarlyProof(session, all), fresh, now);
     }
 
     /**
@@ -95,16 +101,13 @@ final class MessageProcessor {
         if (SessionRefresh.isDue(session, now)) {
             return Optional.empty();
         }
-        MessageDecision decision = decide(session, message, now);
+        MessageDecision decision =
+                MessageDecider.decide(session.state(), message, writer.origin(session), now);
         if (!isQuiet(session, decision, now)) {
             return Optional.empty();
         }
         heard(session, message, now);
-        return Optional.of(answer(session, message, decision, false, now));
-    }
-
-    private MessageDecision decide(AgentSession session, AgentMessage message, Instant now) {
-        return MessageDecider.decide(session.state(), message, writer.origin(session), now);
+        return Optional.of(answer(session, List.of(message), decision, false, now));
     }
 
     /** Whether {@link #answer} asks, writes, publishes and logs nothing. */
@@ -126,7 +129,7 @@ final class MessageProcessor {
     /** Every step that reaches beyond the session has its condition in {@link #isQuiet} too. */
     private ServerToAgent answer(
             AgentSession session,
-            AgentMessage message,
+            List<AgentMessage> messages,
             MessageDecision decision,
             boolean fresh,
             Instant now) {
@@ -146,9 +149,10 @@ final class MessageProcessor {
         long flags = everything ? Answers.FULL_STATE : 0;
         answer.setFlags(flags | askForComponents(session, decision.requestComponents(), now));
         boolean restart =
-                !message.disconnects() && steps.answers().reconcile(session, fresh, now, answer);
+                !messages.getLast().disconnects()
+                        && steps.answers().reconcile(session, fresh, now, answer);
         announceMark(session, before);
-        boolean proven = written && steps.prover().prove(session, message, now);
+        boolean proven = written && steps.prover().prove(session, messages, now);
         if ((written && !decision.changes().isEmpty()) || proven) {
             bus.publish(new BusEvent.AgentStateChanged(List.of(session.id())));
         }

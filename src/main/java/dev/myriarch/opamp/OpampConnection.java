@@ -3,11 +3,17 @@ package dev.myriarch.opamp;
 import com.google.protobuf.ByteString;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.http.PeerMemory;
+import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.websocket.WebSocket;
 import dev.myriarch.websocket.WebSocketHandler;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +36,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
     private final OpampMetrics metrics;
     private final PeerMemory memory;
     private final Conversation conversation;
+    private final Beat.Member beat;
     private final Consumer<OpampConnection> onOpened;
     private final Runnable onMessage;
     private final Consumer<OpampConnection> onClosed;
@@ -54,6 +61,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
         this.memory = memory;
         this.metrics = metrics;
         this.conversation = conversation.apply(new Handle());
+        this.beat = this.conversation.backlog().beat().new Member();
         this.onOpened = onOpened;
         this.onMessage = onMessage;
         this.onClosed = onClosed;
@@ -84,54 +92,101 @@ final class OpampConnection implements WebSocketHandler, Channel {
 
     @Override
     public void binary(byte[] bytes) {
-        onMessage.run();
-        Runnable reply = conversation.backlog().work(bytes.length, () -> replyInTurn(bytes));
-        // Sending may wait for the agent, and others wait for their turn.
-        reply.run();
+        burst(List.of(bytes));
     }
 
-    private Runnable replyInTurn(byte[] bytes) {
-        // Either may have happened while the message waited.
+    @Override
+    public boolean beginsBurst(byte[] bytes) {
+        // The first message after a reconnection looks like a heartbeat, but has to be stored.
+        if (!conversation.hasBegun() || Heartbeat.read(bytes).isEmpty()) {
+            LockSupport.parkNanos(this, beat.pause().toNanos());
+        }
+        return true;
+    }
+
+    @Override
+    public void burst(List<byte[]> messages) {
+        onMessage.run();
+        int bytes = messages.stream().mapToInt(message -> message.length).sum();
+        List<Runnable> replies =
+                conversation.backlog().work(bytes, () -> replyInTurn(messages, bytes));
+        // Sending may wait for the agent, and others wait for their turn.
+        replies.forEach(Runnable::run);
+    }
+
+    private List<Runnable> replyInTurn(List<byte[]> messages, int bytes) {
+        // Either may have happened while the messages waited.
         if (credentialEnded.isPresent() || stopping) {
-            return () -> {};
+            return List.of();
         }
         if (memory.waiting(PeerMemory.Kind.AGENTS) > 0) {
             Workplaces.stepAside();
         }
-        Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes.length);
+        Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes);
         if (turn.isEmpty()) {
-            return () -> close(CLOSE_TRY_AGAIN, "too many large messages are worked on");
+            return List.of(() -> close(CLOSE_TRY_AGAIN, "too many large messages are worked on"));
         }
         try (PeerMemory.Turn _ = turn.get()) {
-            return reply(bytes);
+            return replies(messages.stream().map(Framing::readFramed).toList());
         }
     }
 
-    /** Takes the message; what it gives sends the answer. */
-    private Runnable reply(byte[] bytes) {
-        return switch (Framing.readFramed(bytes)) {
-            case Framing.Decoded.Malformed(String reason) -> {
-                metrics.malformed(Transport.WEBSOCKET);
-                yield () -> {
-                    answer(Answers.badRequest(ByteString.EMPTY, reason));
-                    if (++malformed >= MAX_MALFORMED) {
-                        close(CLOSE_PROTOCOL, "too many malformed messages");
-                    }
-                };
+    /** Takes the messages, up to one that ends the connection; what it gives sends the answers. */
+    private List<Runnable> replies(List<Framing.Decoded> messages) {
+        List<Runnable> replies = new ArrayList<>();
+        Queue<Framing.Decoded> open = new ArrayDeque<>(messages);
+        boolean goesOn = true;
+        while (goesOn && !open.isEmpty()) {
+            goesOn =
+                    switch (open.remove()) {
+                        case Framing.Decoded.Malformed(String reason) -> refuse(reason, replies);
+                        case Framing.Decoded.Message(AgentToServer first) ->
+                                take(withFollowers(first, open), replies);
+                    };
+        }
+        return replies;
+    }
+
+    /** The message, and those of {@code open} that can be stored together with it. */
+    private List<AgentToServer> withFollowers(AgentToServer first, Queue<Framing.Decoded> open) {
+        List<AgentToServer> together = new ArrayList<>(List.of(first));
+        while (open.peek() instanceof Framing.Decoded.Message(AgentToServer next)
+                && conversation.takesTogether(first, next)) {
+            together.add(next);
+            open.remove();
+        }
+        return together;
+    }
+
+    /** False when the connection ends for it. */
+    private boolean refuse(String reason, List<Runnable> replies) {
+        metrics.malformed(Transport.WEBSOCKET);
+        replies.add(() -> answer(Answers.badRequest(ByteString.EMPTY, reason)));
+        if (++malformed < MAX_MALFORMED) {
+            return true;
+        }
+        replies.add(() -> close(CLOSE_PROTOCOL, "too many malformed messages"));
+        return false;
+    }
+
+    /** Each message gets an answer, and the last one says what there is to say. */
+    private boolean take(List<AgentToServer> together, List<Runnable> replies) {
+        malformed = 0;
+        long since = System.nanoTime();
+        Conversation.Reply reply = conversation.receive(together);
+        together.forEach(_ -> metrics.received(since));
+        for (AgentToServer earlier : together.subList(0, together.size() - 1)) {
+            replies.add(() -> answer(Answers.to(earlier.getInstanceUid()).build()));
+        }
+        return switch (reply) {
+            case Conversation.Reply.Answer(ServerToAgent answer) -> {
+                replies.add(() -> answer(answer));
+                yield true;
             }
-            case Framing.Decoded.Message(var message) -> {
-                malformed = 0;
-                long since = System.nanoTime();
-                Conversation.Reply reply = conversation.receive(message);
-                metrics.received(since);
-                yield switch (reply) {
-                    case Conversation.Reply.Answer(ServerToAgent answer) -> () -> answer(answer);
-                    case Conversation.Reply.Close(ServerToAgent last, String reason) ->
-                            () -> {
-                                answer(last);
-                                close(SessionManager.CLOSE_POLICY, reason);
-                            };
-                };
+            case Conversation.Reply.Close(ServerToAgent last, String reason) -> {
+                replies.add(() -> answer(last));
+                replies.add(() -> close(SessionManager.CLOSE_POLICY, reason));
+                yield false;
             }
         };
     }
@@ -208,7 +263,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
     /** Nothing that comes from now on counts. The agent comes back and is refused. */
     void credentialEnded(Presence.Ending ending) {
         credentialEnded = Optional.of(ending);
-        close(SessionManager.CLOSE_POLICY, "the credential was revoked or has expired");
+        close(SessionManager.CLOSE_POLICY, CredentialWatch.ENDED);
     }
 
     /** The replica stops; the agent shall look for another one. */

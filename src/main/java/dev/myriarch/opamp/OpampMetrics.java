@@ -104,7 +104,8 @@ final class OpampMetrics {
             IntSupplier connections,
             IntSupplier polling,
             IntSupplier sessions,
-            IntSupplier waitingPushes) {
+            IntSupplier waitingPushes,
+            IntSupplier waitingMessages) {
         registry.computed(
                 "myriarch_opamp_connections",
                 MetricType.GAUGE,
@@ -122,6 +123,10 @@ final class OpampMetrics {
                 "myriarch_opamp_pushes_waiting",
                 "Messages to agents waiting for database access.",
                 waitingPushes::getAsInt);
+        registry.gauge(
+                "myriarch_opamp_messages_waiting",
+                "Messages from agents waiting for their turn.",
+                waitingMessages::getAsInt);
     }
 
     void rejected(String reason) {

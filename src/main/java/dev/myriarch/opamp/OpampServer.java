@@ -11,6 +11,7 @@ import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.domain.Severity;
 import dev.myriarch.http.ExchangeMemory;
+import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.websocket.WebSocketOptions;
 import java.io.IOException;
@@ -65,7 +66,11 @@ public final class OpampServer implements AutoCloseable {
                         manager.backlog(),
                         ports.clock());
         metrics.gauges(
-                admission::connections, this::polling, sessions::size, manager.pushes()::waiting);
+                admission::connections,
+                this::polling,
+                sessions::size,
+                manager.pushes()::waiting,
+                manager.backlog()::waiting);
         this.mapper = new MessageMapper(ports.redactor(), limits.maxEffectiveConfigBytes());
         this.endpoint =
                 new OpampEndpoint(
@@ -128,10 +133,17 @@ public final class OpampServer implements AutoCloseable {
 
     /**
      * Every replica, every few seconds: repeats what failed for agents that may be silent for long.
-     * Fails while the database does not answer.
+     * Also reads agents again in groups, before a heartbeat would read each alone. Fails while the
+     * database does not answer.
      */
     public void retryPushes() {
         manager.pushes().takeOwed().forEach(this::push);
+        Instant now = ports.clock().instant();
+        for (AgentSession session : sessions.all()) {
+            if (session.channel().isPresent() && SessionRefresh.isDueSoon(session, now)) {
+                push(session);
+            }
+        }
     }
 
     /** Leader: agents that were not heard for too long are offline. */
@@ -271,14 +283,22 @@ public final class OpampServer implements AutoCloseable {
 
         @Override
         public ServerToAgent poll(Peer peer, Framing.Decoded.Message message) {
-            Conversation.Reply reply =
-                    manager.backlog()
-                            .work(
-                                    message.message().getSerializedSize(),
-                                    () ->
-                                            conversation(peer, Optional.empty())
-                                                    .receive(message.message()));
-            return switch (reply) {
+            AgentToServer wire = message.message();
+            try (CredentialWatch.Poll poll = credentials.watch(peer)) {
+                return manager.backlog()
+                        .work(
+                                wire.getSerializedSize(),
+                                () ->
+                                        poll.hasEnded()
+                                                ? Answers.badRequest(
+                                                        wire.getInstanceUid(),
+                                                        CredentialWatch.ENDED)
+                                                : answer(peer, wire));
+            }
+        }
+
+        private ServerToAgent answer(Peer peer, AgentToServer wire) {
+            return switch (conversation(peer, Optional.empty()).receive(wire)) {
                 case Conversation.Reply.Answer(ServerToAgent answer) -> answer;
                 case Conversation.Reply.Close(ServerToAgent last, _) -> last;
             };

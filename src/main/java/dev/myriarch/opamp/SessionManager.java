@@ -311,8 +311,10 @@ final class SessionManager {
 
     /**
      * @param peer who sent this very message; polls of one session may come from several
+     * @param messages of which only the first can say who the agent is
      */
-    Processed process(AgentSession session, Peer peer, AgentMessage message) {
+    Processed process(AgentSession session, Peer peer, List<AgentMessage> messages) {
+        AgentMessage message = messages.getFirst();
         stepAsideIfBusy(session);
         session.turn.lock();
         try {
@@ -338,7 +340,7 @@ final class SessionManager {
                     || session.heard().sequence().isPresent()) {
                 session.unannounced().ifPresent(stored -> announce(session, stored));
             }
-            return answer(session, message);
+            return answer(session, messages);
         } finally {
             session.turn.unlock();
         }
@@ -348,10 +350,10 @@ final class SessionManager {
      * An agent may have nothing more to say for a long time, so what failed is not left to its next
      * message.
      */
-    private Processed answer(AgentSession session, AgentMessage message) {
+    private Processed answer(AgentSession session, List<AgentMessage> messages) {
         boolean done = false;
         try {
-            ServerToAgent answer = processor.process(session, message);
+            ServerToAgent answer = processor.process(session, messages);
             done = !FleetEvaluation.isOwed(session);
             return new Processed.Answered(answer);
         } finally {

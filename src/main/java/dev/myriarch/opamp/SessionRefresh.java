@@ -14,6 +14,8 @@ final class SessionRefresh {
     /** The stored agent is read again after this time, even when no event said that it changed. */
     static final Duration EVERY = Duration.ofMinutes(5);
 
+    private static final Duration AHEAD = Duration.ofSeconds(10);
+
     private final AgentStore store;
     private final ChangeWriter writer;
     private final EventBus bus;
@@ -34,8 +36,12 @@ final class SessionRefresh {
     }
 
     static boolean isDue(AgentSession session, Instant now) {
-        return session.isRefreshWanted()
-                || !now.isBefore(session.state().refreshedAt().plus(EVERY));
+        return session.isRefreshWanted() || !now.isBefore(session.refreshedAt().plus(EVERY));
+    }
+
+    /** Whether it is due within the next seconds, and better read together with others now. */
+    static boolean isDueSoon(AgentSession session, Instant now) {
+        return !now.isBefore(session.refreshedAt().plus(EVERY).minus(AHEAD));
     }
 
     /** True when it was due, and is done. */

@@ -53,6 +53,10 @@ final class Workplaces {
         }
     }
 
+    int waiting() {
+        return free.getQueueLength();
+    }
+
     /** How long the latest message has waited; zero when nobody waits. */
     Duration delay() {
         return free.hasQueuedThreads() ? Duration.ofNanos(lastWait) : Duration.ZERO;

@@ -190,6 +190,14 @@ class ConfigProofPgTest {
         ConfigHash wanted = offered("001");
         desk.desired = Optional.of(wanted);
         replay("000", "004");
+        // Without a comparison made beforehand, the proof is a write of its own.
+        AgentSession session = desk.sessions.find(SUPERVISOR).orElseThrow();
+        session.turn.lock();
+        try {
+            assertThat(session.takeEarlyProof()).isPresent();
+        } finally {
+            session.turn.unlock();
+        }
         execute(
                 "ALTER TABLE agents ADD CONSTRAINT no_proof CHECK (config_proof_offer IS NULL) NOT VALID");
         replay("006", "006");
@@ -203,6 +211,20 @@ class ConfigProofPgTest {
 
         desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
         Desk.answer(conversation, heartbeat.toBuilder().setSequenceNum(5).build());
+        assertThat(shown()).contains(Result.VERIFIED);
+    }
+
+    @Test
+    void aComparisonThatWasMadeBeforehandIsStoredWithTheStatus() {
+        desk.desired = Optional.of(offered("001"));
+        replay("000", "004");
+        desk.database.takeStatements();
+
+        replay("006", "006");
+
+        assertThat(desk.database.takeStatements())
+                .filteredOn(sql -> sql.startsWith("UPDATE"))
+                .hasSize(1);
         assertThat(shown()).contains(Result.VERIFIED);
     }
 

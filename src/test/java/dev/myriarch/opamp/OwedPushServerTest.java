@@ -24,6 +24,7 @@ import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.WatchedDatabase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,6 +117,21 @@ class OwedPushServerTest {
         offersConfig(socket.next());
         // One that polls cannot be pushed to.
         offersConfig(replica.answer("any", message(2, 1).build()));
+    }
+
+    @Test
+    void anAgentIsReadAgainShortlyBeforeItsHeartbeatWouldHaveTo() throws Exception {
+        TestReplica.Socket socket = agent(1);
+        desireConfig(1);
+        clock.advance(SessionRefresh.EVERY.minusSeconds(5));
+
+        replica.server.retryPushes();
+
+        offersConfig(socket.next());
+        clock.advance(Duration.ofSeconds(30));
+        database.takeStatements();
+        assertThat(socket.ask(message(1, 1).build()).hasErrorResponse()).isFalse();
+        assertThat(database.takeStatements()).isEmpty();
     }
 
     @Test

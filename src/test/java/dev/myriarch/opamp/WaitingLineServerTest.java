@@ -10,6 +10,7 @@ import dev.myriarch.auth.pg.EnrollmentTokenStorePg;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
@@ -82,11 +83,7 @@ class WaitingLineServerTest {
         late.send(described(LATECOMER));
         awaitLine();
 
-        test.database()
-                .update(
-                        "UPDATE enrollment_tokens SET revoked_at = ? WHERE name = 'late'",
-                        parameters -> parameters.instant(clock.instant()));
-        replica.server.checkCredentials();
+        revokeLateToken();
         assertThat(late.closeCode()).isEqualTo(SessionManager.CLOSE_POLICY);
         letTheCrowdFinish();
 
@@ -109,6 +106,22 @@ class WaitingLineServerTest {
         assertThat(store.find(LATECOMER)).isPresent();
     }
 
+    @Test
+    void aPollDoesNotCountWhenItsTokenIsRevokedWhileItWaits() throws Exception {
+        takeAllPlaces();
+        FutureTask<ServerToAgent> poll =
+                new FutureTask<>(() -> replica.answer(LATE, described(LATECOMER)));
+        Thread.startVirtualThread(poll);
+        awaitLine();
+
+        revokeLateToken();
+        letTheCrowdFinish();
+
+        assertThat(poll.get(TestReplica.LIMIT.toSeconds(), TimeUnit.SECONDS).hasErrorResponse())
+                .isTrue();
+        assertThat(store.find(LATECOMER)).isEmpty();
+    }
+
     /** The first message of each agent keeps its place while its fleet is evaluated. */
     private void takeAllPlaces() {
         for (int number = 0; number < Backlog.MOST; number++) {
@@ -119,14 +132,19 @@ class WaitingLineServerTest {
         Await.until("all are at work", TestReplica.LIMIT, () -> atWork.size() == Backlog.MOST);
     }
 
-    /** From outside, a line shows in newcomers who are refused as busy. */
     private void awaitLine() {
         Await.until(
                 "a message waits",
                 TestReplica.LIMIT,
-                () ->
-                        !replica.admits(CROWD)
-                                && replica.metrics.expose().contains("reason=\"busy\""));
+                () -> replica.metrics.expose().contains("myriarch_opamp_messages_waiting 1"));
+    }
+
+    private void revokeLateToken() {
+        test.database()
+                .update(
+                        "UPDATE enrollment_tokens SET revoked_at = ? WHERE name = 'late'",
+                        parameters -> parameters.instant(clock.instant()));
+        replica.server.checkCredentials();
     }
 
     private void letTheCrowdFinish() throws InterruptedException {

@@ -362,12 +362,8 @@ public final class AgentStorePg implements AgentStore {
 
     @Override
     public boolean storeProof(AgentId id, ConfigProof proof) {
-        GivenRow row =
-                new GivenRow(id.uuid())
-                        .text("config_proof", proof.result().text())
-                        .text("config_proof_offer", proof.offer().hex())
-                        .text("config_proof_report", proof.report().hex())
-                        .value("config_proof_paths", ProofJson.write(proof));
+        GivenRow row = new GivenRow(id.uuid());
+        ProofJson.put(row, proof);
         return database.write(id.uuid(), List.of(row.in(ReportSql.STORE)))[0] == 1;
     }
 

@@ -2,6 +2,7 @@ package dev.myriarch.agent.pg;
 
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentWrite;
+import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.ReportedFields;
@@ -20,6 +21,7 @@ import dev.myriarch.domain.ConfigHash;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +43,16 @@ final class AgentWrites {
 
     private final List<Write> events = new ArrayList<>();
 
-    /** Stored last: a crowd reports the same content, and its row is locked until the commit. */
-    private final List<Write> contents = new ArrayList<>();
+    /**
+     * Stored last: a crowd reports the same content, and its row is locked until the commit. The
+     * latest of each kind, by the statement that drops what it replaces.
+     */
+    private final Map<String, Write> contents = new LinkedHashMap<>();
+
+    private String healthCause = "";
+
+    /** Whether all health among the changes says that it starts, so that a stored cause stays. */
+    private boolean onlyStarts = true;
 
     private AgentWrites(AgentId id, Optional<UUID> connection, Instant now) {
         this.id = id;
@@ -59,7 +69,7 @@ final class AgentWrites {
         changes.forEach(all::add);
         all.report.ifPresent(row -> all.add(row.in(ReportSql.STORE), true));
         all.events.forEach(event -> all.add(event, false));
-        all.contents.forEach(content -> all.add(content, false));
+        all.contents.values().forEach(content -> all.add(content, false));
         return all;
     }
 
@@ -96,6 +106,7 @@ final class AgentWrites {
             case AgentWrite.Health(boolean healthy, Value tree) -> health(healthy, tree);
             case AgentWrite.EffectiveConfig effective -> effective(effective);
             case AgentWrite.RemoteConfig remote -> status(remote.status());
+            case AgentWrite.Proof(ConfigProof proof) -> ProofJson.put(report(), proof);
             // No hit of these three: something else is desired meanwhile.
             case AgentWrite.Offered(ConfigHash hash) ->
                     add(
@@ -230,9 +241,14 @@ final class AgentWrites {
         String cause =
                 update.map(attempt -> ShortCause.of(attempt.error()))
                         .orElseGet(() -> healthy ? "" : ShortCause.ofHealth(tree));
+        // A collector that crashes again and again keeps its cause while it starts once more.
+        boolean starts = cause.equals(ShortCause.STARTING);
+        onlyStarts &= starts;
+        healthCause = starts && !healthCause.isEmpty() ? healthCause : cause;
         report().value("healthy", Value.of(healthy))
                 .value("health", tree)
-                .text("health_cause", cause)
+                .text("health_cause", healthCause)
+                .value("only_starts", Value.of(onlyStarts))
                 .text("update_state", update.map(AgentWrites::updateState).orElse(""))
                 .instant("health_at", now);
     }
@@ -242,8 +258,8 @@ final class AgentWrites {
     }
 
     private void effective(AgentWrite.EffectiveConfig config) {
-        add(heldRow().in(ReplacedContent.EFFECTIVE_CONFIG), false);
-        contents.add(
+        replace(
+                ReplacedContent.EFFECTIVE_CONFIG,
                 new Write.Single(
                         ReplacedContent.PUT_EFFECTIVE_CONFIG,
                         parameters ->
@@ -254,6 +270,12 @@ final class AgentWrites {
                                         .instant(now)));
         report().text("effective_config_hash", config.hash().hex())
                 .instant("effective_config_at", now);
+    }
+
+    private void replace(String drop, Write content) {
+        if (contents.put(drop, content) == null) {
+            add(heldRow().in(drop), false);
+        }
     }
 
     private void status(Reported.RemoteConfig status) {
@@ -267,8 +289,8 @@ final class AgentWrites {
     private void components(AgentWrite.Components reported) {
         String json = componentsJson(reported.components());
         ConfigHash set = ConfigHash.of(json.getBytes(StandardCharsets.UTF_8));
-        add(heldRow().in(ReplacedContent.COMPONENTS), false);
-        contents.add(
+        replace(
+                ReplacedContent.COMPONENTS,
                 new Write.Single(
                         ReplacedContent.PUT_COMPONENTS,
                         parameters -> parameters.text(set.hex()).json(json).instant(now)));

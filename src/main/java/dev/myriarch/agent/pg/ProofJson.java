@@ -2,6 +2,7 @@ package dev.myriarch.agent.pg;
 
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.base.Value;
+import dev.myriarch.db.GivenRow;
 import java.util.List;
 import java.util.Map;
 
@@ -11,7 +12,15 @@ import java.util.Map;
 final class ProofJson {
     private ProofJson() {}
 
-    static Value write(ConfigProof proof) {
+    /** For {@link ReportSql#STORE}. */
+    static void put(GivenRow row, ConfigProof proof) {
+        row.text("config_proof", proof.result().text())
+                .text("config_proof_offer", proof.offer().hex())
+                .text("config_proof_report", proof.report().hex())
+                .value("config_proof_paths", write(proof));
+    }
+
+    private static Value write(ConfigProof proof) {
         List<Value> differences =
                 proof.differences().stream()
                         .<Value>map(

@@ -1,6 +1,5 @@
 package dev.myriarch.agent.pg;
 
-import dev.myriarch.agent.ShortCause;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.GivenRow;
 import java.util.List;
@@ -58,33 +57,31 @@ final class ReportSql {
 
     /**
      * A report counts as heard at once, because the flush of those times passes over rows that are
-     * being written. A collector that crashes again and again keeps its cause while it starts once
-     * more. A bridge keeps no effective configuration, and a proof counts only for the report that
-     * it was made from.
+     * being written. A bridge keeps no effective configuration, and a proof that comes alone is
+     * stored only for the report that it was made from.
      */
     static final String STORE =
             """
             UPDATE agents SET %1$s, last_seen_at = GREATEST(last_seen_at, given.updated_at),
-              health_cause = CASE WHEN given.health_cause = '%2$s' AND agents.health_cause <> ''
+              health_cause = CASE WHEN given.only_starts AND agents.health_cause <> ''
                 THEN agents.health_cause ELSE COALESCE(given.health_cause, agents.health_cause) END
-            FROM %3$s
-            WHERE agents.id = given.id AND %4$s
+            FROM %2$s
+            WHERE agents.id = given.id AND %3$s
               AND (given.effective_config_hash IS NULL OR agents.kind <> 'bridge')
-              AND (given.config_proof IS NULL OR given.config_proof_report = agents.effective_config_hash)
+              AND (given.updated_at IS NOT NULL OR given.config_proof_report = agents.effective_config_hash)
             RETURNING agents.id
             """
                     .formatted(
                             COLUMNS.stream()
                                     .map(Column::assignment)
                                     .collect(Collectors.joining(", ")),
-                            ShortCause.STARTING,
                             GivenRow.table(
                                     COLUMNS.stream()
                                             .map(column -> column.name() + " " + column.type())
                                             .collect(
                                                     Collectors.joining(
                                                             ", ",
-                                                            "holder uuid, health_cause text, ",
+                                                            "holder uuid, health_cause text, only_starts boolean, ",
                                                             ""))),
                             AgentSql.HELD);
 

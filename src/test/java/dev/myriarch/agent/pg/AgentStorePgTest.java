@@ -539,9 +539,28 @@ class AgentStorePgTest {
         assertThat(healthCause(id, false, starts)).isEqualTo("starting");
     }
 
+    @Test
+    void reportsThatAreWrittenTogetherLeaveTheSameReason() {
+        AgentId id = registered();
+        AgentWrite starts = health(false, "{\"healthy\":false,\"status\":\"StatusStarting\"}");
+        AgentWrite crashes = health(false, "{\"healthy\":false,\"lastError\":\"no disk\"}");
+        AgentWrite runs = health(true, "{\"healthy\":true}");
+
+        assertThat(healthCause(id, List.of(crashes, starts))).isEqualTo("no disk");
+        assertThat(healthCause(id, List.of(starts, starts))).isEqualTo("no disk");
+        assertThat(healthCause(id, List.of(runs, starts))).isEqualTo("starting");
+    }
+
+    private static AgentWrite health(boolean healthy, String tree) {
+        return new AgentWrite.Health(healthy, Json.read(tree));
+    }
+
     private static String healthCause(AgentId id, boolean healthy, String tree) {
-        assertThat(STORE.write(id, List.of(new AgentWrite.Health(healthy, Json.read(tree))), NOW))
-                .isTrue();
+        return healthCause(id, List.of(health(healthy, tree)));
+    }
+
+    private static String healthCause(AgentId id, List<AgentWrite> reports) {
+        assertThat(STORE.write(id, reports, NOW)).isTrue();
         return DATABASE.database()
                 .one(
                         "SELECT health_cause FROM agents WHERE id = ?",

@@ -1,0 +1,174 @@
+package dev.myriarch.opamp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.domain.AgentId;
+import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.opamp.proto.ComponentHealth;
+import dev.myriarch.testing.AgentMessages;
+import dev.myriarch.testing.Recording;
+import dev.myriarch.testing.TestDatabase;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Messages that come together leave what they would leave one by one, with fewer writes. */
+class BurstPgTest {
+    private static final TestDatabase FIRST = TestDatabase.create();
+    private static final TestDatabase SECOND = TestDatabase.create();
+
+    private final AnsweringDesk together = new AnsweringDesk(new Desk(FIRST), false);
+    private final AnsweringDesk apart = new AnsweringDesk(new Desk(SECOND), false);
+
+    @AfterEach
+    void close() {
+        together.close();
+        apart.close();
+    }
+
+    @AfterAll
+    static void drop() {
+        FIRST.close();
+        SECOND.close();
+    }
+
+    private static List<AgentToServer> recorded(String first, String last) {
+        return Recording.agent("websocket", first, last).stream()
+                .map(Recording::agentMessage)
+                .toList();
+    }
+
+    private void burst(List<AgentToServer> messages) {
+        together.connection.burst(messages.stream().map(AnsweringDesk::framed).toList());
+    }
+
+    private static AgentToServer health(AgentId id, long sequence) {
+        return AgentMessages.of(id, sequence)
+                .setHealth(ComponentHealth.newBuilder().setLastError("failure " + sequence))
+                .build();
+    }
+
+    /** Without what tells connections apart, and how often a content was stored on the way. */
+    private static List<String> rows(AnsweringDesk desk) {
+        return desk.desk.rows().stream()
+                .map(row -> row.replaceAll("\"(connection_id|times_stored)\": [^,}]*", ""))
+                .toList();
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, 6);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aRealSupervisorLeavesTheSameRowsHoweverItsMessagesAreGrouped(int seed) {
+        Random random = new Random(seed);
+        // From the first contact through a change, a crash loop, its repair and a restart.
+        List<AgentToServer> all = recorded("000", "068");
+        for (int from = 0, to; from < all.size(); from = to) {
+            to = Math.min(all.size(), from + 1 + random.nextInt(8));
+            List<AgentToServer> some = all.subList(from, to);
+
+            burst(some);
+            some.forEach(apart::say);
+
+            assertThat(together.takeSaid()).hasSameSizeAs(some).hasSameSizeAs(apart.takeSaid());
+            assertThat(rows(together)).as("up to message %d", to).isEqualTo(rows(apart));
+        }
+    }
+
+    @Test
+    void theReportsOfAChangeAreOneUpdate() {
+        recorded("000", "012").forEach(together::say);
+        together.desk.database.takeStatements();
+        List<AgentToServer> change = recorded("015", "021");
+
+        burst(change);
+
+        assertThat(change).hasSize(4);
+        assertThat(together.desk.database.takeStatements())
+                .filteredOn(sql -> sql.startsWith("UPDATE") || sql.startsWith("BEGIN"))
+                .hasSize(2);
+    }
+
+    @Test
+    void aFailureInTheMiddleOfABurstIsMarkedAndTold() {
+        recorded("000", "023").forEach(together::say);
+        together.desk.desire(Replay.SUPERVISOR, Replay.offered("026"));
+        together.refresh(Replay.SUPERVISOR);
+
+        burst(recorded("026", "038"));
+
+        assertThat(together.desk.agent(Replay.SUPERVISOR).assignment().failed())
+                .contains(Replay.offered("026"));
+        assertThat(together.desk.eventTypes(Replay.SUPERVISOR))
+                .contains("config_failed", "health_changed");
+    }
+
+    @Test
+    void aGapInABurstAsksForEverything() {
+        recorded("000", "000").forEach(together::say);
+        together.takeSaid();
+
+        burst(
+                List.of(
+                        health(Replay.SUPERVISOR, 1),
+                        health(Replay.SUPERVISOR, 3),
+                        health(Replay.SUPERVISOR, 4)));
+
+        assertThat(together.takeSaid())
+                .hasSize(3)
+                .last()
+                .asString()
+                .containsPattern("flags: [13]\\b");
+    }
+
+    @Test
+    void aBurstThatCannotBeStoredIsAskedForAgain() {
+        recorded("000", "012").forEach(together::say);
+        List<AgentToServer> change = recorded("015", "021");
+        together.desk.database.setBefore(_ -> {
+            throw new IllegalStateException("no connection to the database");
+        });
+        burst(change);
+        together.desk.database.setBefore(_ -> {});
+        assertThat(together.takeSaid().getLast()).contains("Unavailable");
+
+        together.say(
+                AgentMessages.of(Replay.SUPERVISOR, change.getLast().getSequenceNum() + 1).build());
+
+        assertThat(together.takeSaid().getLast()).contains("flags: 1");
+    }
+
+    @Test
+    void nothingCountsAfterAMessageThatEndsTheConnection() {
+        recorded("000", "000").forEach(together::say);
+        List<String> before = rows(together);
+
+        burst(List.of(health(new AgentId(new UUID(1, 1)), 1), health(Replay.SUPERVISOR, 1)));
+
+        assertThat(rows(together)).isEqualTo(before);
+    }
+
+    @Test
+    void eachMessageOfABurstCountsTowardsTheLimitOfChanges() {
+        recorded("000", "000").forEach(together::say);
+        together.takeSaid();
+        for (int first = 1; first < 320; first += 8) {
+            burst(
+                    IntStream.range(first, first + 8)
+                            .mapToObj(sequence -> health(Replay.SUPERVISOR, sequence))
+                            .toList());
+        }
+
+        List<String> said = together.takeSaid();
+        assertThat(said.subList(0, 296)).noneMatch(answer -> answer.contains("Unavailable"));
+        assertThat(said.getLast()).contains("Unavailable");
+    }
+}
