@@ -293,7 +293,7 @@ final class AgentWrites {
                 ReplacedContent.COMPONENTS,
                 new Write.Single(
                         ReplacedContent.PUT_COMPONENTS,
-                        parameters -> parameters.text(set.hex()).json(json).instant(now)));
+                        parameters -> parameters.text(set.hex()).text(json).instant(now)));
         report().text("components_reported", reported.reported().hex())
                 .text("components_hash", set.hex());
     }

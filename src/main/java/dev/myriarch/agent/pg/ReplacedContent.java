@@ -19,8 +19,15 @@ final class ReplacedContent {
     static final int COMMON = 100;
 
     static final String PUT_EFFECTIVE_CONFIG =
-            put("effective_configs", "body, content_type", "?::bytea, ?::text");
-    static final String PUT_COMPONENTS = put("component_sets", "components", "?::jsonb");
+            put(
+                    "effective_configs",
+                    "body, content_type",
+                    "?::bytea, ?::text",
+                    "body, content_type");
+
+    /** Given as text, which is parsed only when it is stored. */
+    static final String PUT_COMPONENTS =
+            put("component_sets", "components", "?::text", "components::jsonb");
 
     static final String EFFECTIVE_CONFIG = drop("effective_configs", "effective_config_hash");
     static final String COMPONENTS = drop("component_sets", "components_hash");
@@ -28,15 +35,15 @@ final class ReplacedContent {
     private ReplacedContent() {}
 
     /** Parameters: hash, the values, now. */
-    private static String put(String table, String columns, String values) {
+    private static String put(String table, String columns, String values, String stored) {
         return """
         INSERT INTO %1$s (hash, %2$s, created_at, used_at)
-        SELECT hash, %2$s, at, at FROM (VALUES (?::text, %3$s, ?::timestamptz)) AS given (hash, %2$s, at)
+        SELECT hash, %5$s, at, at FROM (VALUES (?::text, %3$s, ?::timestamptz)) AS given (hash, %2$s, at)
         WHERE NOT EXISTS (SELECT FROM %1$s WHERE hash = given.hash
           AND times_stored >= %4$d AND used_at > given.at - interval '1 minute')
         ON CONFLICT (hash) DO UPDATE SET used_at = EXCLUDED.used_at, times_stored = %1$s.times_stored + 1
         """
-                .formatted(table, columns, values, COMMON);
+                .formatted(table, columns, values, COMMON, stored);
     }
 
     private static String drop(String table, String column) {

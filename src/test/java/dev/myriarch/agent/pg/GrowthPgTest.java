@@ -283,7 +283,8 @@ class GrowthPgTest {
                                         .containsOnly(AgentState.WAITING);
                             });
 
-            assertThat(read).isLessThan(AGENTS / 4);
+            long counts = RowsRead.by(database, "SELECT * FROM agent_counts", Jdbc.Binder.NONE);
+            assertThat(read).isLessThan(4 * counts + AGENTS / 20);
         }
     }
 
