@@ -76,6 +76,13 @@ final class Scale implements Callable<Integer> {
     private Optional<Integer> rate = Optional.empty();
 
     @Option(
+            names = "--pace",
+            paramLabel = "NUMBER",
+            description =
+                    "Only about so many agents a second come or change in the whole fleet, so that the processors keep up: the replicas are filled one after the other, and rollouts have a maxConcurrent.")
+    private Optional<Integer> pace = Optional.empty();
+
+    @Option(
             names = "--java",
             paramLabel = "OPTION",
             description =
@@ -186,10 +193,12 @@ final class Scale implements Callable<Integer> {
         try (ScaleFleet fleet =
                 new ScaleFleet(
                         folder, shares, options, events, statements, new ScaleWatch(limit))) {
+            pace.ifPresent(fleet::pace);
             ScaleMeter meter = fleet.begin(server);
             report.add(agents, meter.figures());
             int attempts =
-                    rate.orElse(shares.size() == 1 ? 1000 : Math.ceilDiv(240, shares.size()));
+                    rate.or(() -> pace)
+                            .orElse(shares.size() == 1 ? 1000 : Math.ceilDiv(240, shares.size()));
             meter.measure("all connect", () -> fleet.connect(attempts));
             meter.measure("all get a configuration", fleet::awaitConfigured);
             meter.measure("somebody looks at pages", () -> fleet.rest(rest.dividedBy(2)));

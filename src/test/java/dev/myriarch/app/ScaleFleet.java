@@ -49,6 +49,9 @@ final class ScaleFleet implements AutoCloseable {
             "waves: [{name: few, percent: 1}, {name: some, percent: 10}, {name: all, percent: 100}],"
                     + " healthWait: 1s, failureThreshold: {maxFailedPercent: 20}";
 
+    /** From the offer to a simulated agent until its rollout has verified it. */
+    private static final int SECONDS_OF_A_CHANGE = 7;
+
     private final List<Integer> shares;
     private final boolean updaters;
     private final Path folder;
@@ -60,6 +63,7 @@ final class ScaleFleet implements AutoCloseable {
     private final List<Replica> replicas = new ArrayList<>();
     private final List<ScaleSimulator> simulators = new ArrayList<>();
     private final ScaleWatch watch;
+    private boolean paced;
     private int changes;
     private Instant restarted = Instant.EPOCH;
 
@@ -93,6 +97,15 @@ final class ScaleFleet implements AutoCloseable {
                         .map(host -> host + ":" + freePort(host))
                         .toList();
         settings = settings(events.contains(ScaleEvent.FAILOVER));
+    }
+
+    /** Lets only so many agents a second come or change; before {@link #begin}. */
+    void pace(int perSecond) {
+        paced = true;
+        cluster.policy(
+                WAVES
+                        + ", maxConcurrent: "
+                        + Math.ceilDiv(perSecond * SECONDS_OF_A_CHANGE, shares.size()));
     }
 
     /** Starts the replicas, from the classes of the build unless a packaged server is given. */
@@ -199,10 +212,6 @@ final class ScaleFleet implements AutoCloseable {
         return agents() * (updaters ? 2 : 1);
     }
 
-    Replica replica() {
-        return replicas.getFirst();
-    }
-
     List<Replica> replicas() {
         return List.copyOf(replicas);
     }
@@ -266,6 +275,11 @@ final class ScaleFleet implements AutoCloseable {
                                 shares.get(replica),
                                 updaters,
                                 replica + 1));
+                if (paced) {
+                    ScaleSimulator last = simulators.getLast();
+                    int share = shares.get(replica);
+                    await("a replica has its agents", () -> last.total("connected") == share);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

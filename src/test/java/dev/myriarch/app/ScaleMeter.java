@@ -53,7 +53,9 @@ final class ScaleMeter {
 
     /** Measures from the beginning of {@code phase} to its end, while somebody looks at pages. */
     void measure(String name, Runnable phase) {
-        try (ScaleProbe probe = new ScaleProbe(fleet.replica().url())) {
+        try (ScaleProbe probe =
+                new ScaleProbe(
+                        fleet.replicas().stream().map(ClusterUnderTest.Replica::url).toList())) {
             measure(name, phase, probe::figures);
         }
     }

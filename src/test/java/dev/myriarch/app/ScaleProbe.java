@@ -33,20 +33,24 @@ final class ScaleProbe implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final URI server;
+    private final List<URI> replicas;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, List<Double>> times = new TreeMap<>();
     private final Thread thread;
     private int failures;
 
-    ScaleProbe(URI server) {
-        this.server = server;
+    /**
+     * @param replicas are asked in turn, as by a load balancer
+     */
+    ScaleProbe(List<URI> replicas) {
+        this.replicas = replicas;
         this.thread = Thread.ofPlatform().daemon().name("probe").start(this::look);
     }
 
     private void look() {
         try {
-            while (true) {
+            for (int round = 0; ; round++) {
+                URI server = replicas.get(round % replicas.size());
                 for (Map.Entry<String, String> page : PAGES.entrySet()) {
                     ask(page.getKey(), server.resolve(page.getValue()));
                     TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());

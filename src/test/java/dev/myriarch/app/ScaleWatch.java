@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 
 /** Waits for a fleet, says now and then how far it is, and gives up when the time is over. */
 final class ScaleWatch {
-    /** So that the questions do not show in what is measured. */
+    /** So that the questions do not show in what is measured; longer with many replicas. */
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     private static final Duration TELL_EVERY = Duration.ofSeconds(20);
@@ -61,7 +61,7 @@ final class ScaleWatch {
                 say(fleet.standing());
                 fleet.replicas().forEach(this::tellWarnings);
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(PAUSE.toNanos() * Math.max(1, fleet.replicas().size() / 2));
         }
     }
 
