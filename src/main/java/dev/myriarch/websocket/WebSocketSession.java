@@ -118,10 +118,16 @@ final class WebSocketSession implements WebSocket, Resting {
 
     /** Empty when it rests. */
     private Optional<WebSocketHandler.CloseCause> serve(Beginning beginning) {
-        FrameInput input = new FrameInput(connection::read, this::received);
+        Burst burst = new Burst(this::handOver, options.memory());
+        FrameInput input = new FrameInput(target -> read(target, burst), this::received);
         try (MessageReader reader = new MessageReader(input, side, options, System::nanoTime)) {
             beginning.run();
-            return readAll(input, reader);
+            try {
+                return readAll(input, reader, burst);
+            } finally {
+                // What came before a broken frame counts.
+                burst.handOver();
+            }
         } catch (WebSocketFailure failure) {
             return Optional.of(fail(failure.code(), failure.reason(), input));
         } catch (IOException lost) {
@@ -132,23 +138,27 @@ final class WebSocketSession implements WebSocket, Resting {
         }
     }
 
-    private Optional<WebSocketHandler.CloseCause> readAll(FrameInput input, MessageReader reader)
-            throws IOException {
-        BurstReader bursts =
-                new BurstReader(
-                        reader,
-                        () -> !input.isEmpty() || connection.hasArrived(),
-                        options.memory());
-        Optional<Incoming> ahead = Optional.empty();
+    /** Whole messages don't wait for the rest of the next one. */
+    private int read(ByteBuffer target, Burst burst) throws IOException {
+        if (!burst.isEmpty() && !connection.hasArrived()) {
+            burst.handOver();
+        }
+        return connection.read(target);
+    }
+
+    private Optional<WebSocketHandler.CloseCause> readAll(
+            FrameInput input, MessageReader reader, Burst burst) throws IOException {
         while (true) {
-            if (ahead.isEmpty()
+            if (burst.isEmpty()
                     && input.isEmpty()
                     && reader.betweenMessages()
                     && connection.rest(this)) {
                 return Optional.empty();
             }
-            Incoming incoming = ahead.isPresent() ? ahead.get() : reader.read();
-            ahead = Optional.empty();
+            Incoming incoming = reader.read();
+            if (!(incoming instanceof Incoming.Binary)) {
+                burst.handOver();
+            }
             switch (incoming) {
                 case Incoming.Close(CloseFrame frame) -> {
                     return Optional.of(peerClosed(frame));
@@ -158,8 +168,8 @@ final class WebSocketSession implements WebSocket, Resting {
                 }
                 case Incoming.Text(String text) when out.isOpen() -> handler.text(text);
                 case Incoming.Binary(byte[] payload) when out.isOpen() -> {
-                    if (handler.beginsBurst(payload)) {
-                        ahead = bursts.read(payload, this::burst);
+                    if (!burst.isEmpty() || handler.beginsBurst(payload)) {
+                        burst.add(payload, !input.isEmpty() || connection.hasArrived());
                     } else {
                         handler.binary(payload);
                     }
@@ -173,8 +183,8 @@ final class WebSocketSession implements WebSocket, Resting {
         }
     }
 
-    /** It may have begun to close while the burst came. */
-    private void burst(List<byte[]> messages) {
+    /** It may have begun to close while they came. */
+    private void handOver(List<byte[]> messages) {
         if (out.isOpen()) {
             handler.burst(messages);
         }

@@ -113,9 +113,17 @@ class BurstServerTest {
 
     @Test
     void aLargeMessageEndsItsBurst() throws Exception {
-        String large = "x".repeat(BurstReader.MOST_BYTES);
+        String large = "x".repeat(Burst.MOST_BYTES);
         follow(new Frames().masked(BINARY, large).masked(BINARY, "c"));
         expect("a," + large, "c");
+    }
+
+    @Test
+    void wholeMessagesDoNotWaitForTheRestOfTheNextOne() throws Exception {
+        follow(new Frames().masked(BINARY, "b").masked(2, "in "));
+        expect("a,b");
+        peer.send(new Frames().masked(Frames.FIN, "parts"));
+        expect("in parts");
     }
 
     @Test
