@@ -288,8 +288,8 @@ final class AgentSession {
         return last.isPresent() ? last : firstSequence;
     }
 
-    Instant lastMessageAt() {
-        return heard.at();
+    boolean isSilentSince(Instant moment) {
+        return heard.at().isBefore(moment);
     }
 
     private void checkTurn() {

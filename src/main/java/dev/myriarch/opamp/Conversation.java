@@ -71,11 +71,18 @@ final class Conversation {
         return !sessions.isEmpty();
     }
 
-    /** Whether both only report how one agent is, whose identity is settled. */
-    boolean takesTogether(AgentToServer first, AgentToServer later) {
+    /**
+     * Whether all of them only report how one agent is, whose identity is settled. They are stored
+     * with one time, so no status follows a health report: a rollout counts health from the time of
+     * the status on.
+     */
+    boolean takesTogether(List<AgentToServer> earlier, AgentToServer next) {
+        AgentToServer first = earlier.getFirst();
+        boolean isStatus = next.hasRemoteConfigStatus() || next.hasPackageStatuses();
         return isReport(first)
-                && isReport(later)
-                && first.getInstanceUid().equals(later.getInstanceUid())
+                && isReport(next)
+                && !(isStatus && earlier.stream().anyMatch(AgentToServer::hasHealth))
+                && first.getInstanceUid().equals(next.getInstanceUid())
                 && MessageMapper.id(first.getInstanceUid())
                         .filter(sessions::containsKey)
                         .isPresent();
@@ -174,10 +181,8 @@ final class Conversation {
                 remember(sessions, message.id(), session);
                 yield process(session, List.of(message));
             }
-            case SessionManager.Opening.Clone(boolean flapping) -> {
-                if (flapping) {
-                    remember(clones, message.id(), clock.instant());
-                }
+            case SessionManager.Opening.Clone _ -> {
+                remember(clones, message.id(), clock.instant());
                 yield newIdentity(message.id());
             }
             case SessionManager.Opening.Foreign _ -> {

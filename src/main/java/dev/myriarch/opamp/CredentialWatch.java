@@ -43,13 +43,17 @@ final class CredentialWatch {
         this.clock = clock;
     }
 
-    /** A poll that was let in, and may wait in line for half a minute. */
+    /** A poll that was let in. Its body may come slowly, and it may wait in line. */
     final class Poll implements AutoCloseable {
         private final Peer peer;
         private volatile boolean ended;
 
         private Poll(Peer peer) {
             this.peer = peer;
+        }
+
+        Peer peer() {
+            return peer;
         }
 
         boolean hasEnded() {
@@ -95,7 +99,7 @@ final class CredentialWatch {
     private List<Peer> peers() {
         return Stream.of(
                         connections.stream().map(OpampConnection::peer),
-                        polls.stream().map(poll -> poll.peer),
+                        polls.stream().map(Poll::peer),
                         sessions.all().stream()
                                 .filter(session -> session.channel().isEmpty())
                                 .map(AgentSession::peer))

@@ -84,12 +84,23 @@ final class MessageProcessor {
         for (AgentMessage message : messages) {
             MessageDecision next = MessageDecider.decide(all.state(), message, origin, now);
             if (!next.changes().isEmpty() && !changes.tryAcquire(session.id().toString())) {
-                throw new IllegalStateException(
-                        "the agent is reporting changes too often and is being throttled");
+                all = throttled(all, messages.getLast());
+                break;
             }
             all = all.then(next);
         }
         return answer(session, messages, steps.prover().withEarlyProof(session, all), fresh, now);
+    }
+
+    /** What was allowed is stored, and the rest is asked for again. */
+    private static MessageDecision throttled(MessageDecision allowed, AgentMessage last) {
+        if (allowed.changes().isEmpty()) {
+            throw new IllegalStateException(
+                    "the agent is reporting changes too often and is being throttled");
+        }
+        SessionState state =
+                allowed.state().withSequence(last.sequence()).withFullStateWanted(true);
+        return allowed.then(MessageDecision.nothing(state));
     }
 
     /**

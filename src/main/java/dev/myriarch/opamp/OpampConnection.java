@@ -42,6 +42,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
     private final Consumer<OpampConnection> onClosed;
     private volatile @Nullable WebSocket socket;
     private volatile boolean stopping;
+    private volatile boolean closing;
     private volatile Optional<Presence.Ending> credentialEnded = Optional.empty();
     private int malformed;
 
@@ -97,6 +98,10 @@ final class OpampConnection implements WebSocketHandler, Channel {
 
     @Override
     public boolean beginsBurst(byte[] bytes) {
+        // A pause would hold up all agents behind a gateway.
+        if (peer.credential().multiplex()) {
+            return false;
+        }
         // The first message after a reconnection looks like a heartbeat, but has to be stored.
         if (!conversation.hasBegun() || Heartbeat.read(bytes).isEmpty()) {
             LockSupport.parkNanos(this, beat.pause().toNanos());
@@ -107,88 +112,81 @@ final class OpampConnection implements WebSocketHandler, Channel {
     @Override
     public void burst(List<byte[]> messages) {
         onMessage.run();
-        int bytes = messages.stream().mapToInt(message -> message.length).sum();
-        List<Runnable> replies =
-                conversation.backlog().work(bytes, () -> replyInTurn(messages, bytes));
-        // Sending may wait for the agent, and others wait for their turn.
-        replies.forEach(Runnable::run);
+        Queue<byte[]> open = new ArrayDeque<>(messages);
+        while (!open.isEmpty()) {
+            int bytes = open.stream().mapToInt(message -> message.length).sum();
+            Runnable reply = conversation.backlog().work(bytes, () -> replyInTurn(open, bytes));
+            // Sending may wait for the agent, and others wait for their turn.
+            reply.run();
+        }
     }
 
-    private List<Runnable> replyInTurn(List<byte[]> messages, int bytes) {
-        // Either may have happened while the messages waited.
-        if (credentialEnded.isPresent() || stopping) {
-            return List.of();
+    /** Takes at least one of the open messages. */
+    private Runnable replyInTurn(Queue<byte[]> open, int bytes) {
+        // While the messages waited, their credential may have ended or the server begun to stop.
+        if (closing) {
+            open.clear();
+            return () -> {};
         }
         if (memory.waiting(PeerMemory.Kind.AGENTS) > 0) {
             Workplaces.stepAside();
         }
         Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes);
         if (turn.isEmpty()) {
-            return List.of(() -> close(CLOSE_TRY_AGAIN, "too many large messages are worked on"));
+            return () -> close(CLOSE_TRY_AGAIN, "too many large messages are worked on");
         }
         try (PeerMemory.Turn _ = turn.get()) {
-            return replies(messages.stream().map(Framing::readFramed).toList());
+            return reply(open);
         }
     }
 
-    /** Takes the messages, up to one that ends the connection; what it gives sends the answers. */
-    private List<Runnable> replies(List<Framing.Decoded> messages) {
-        List<Runnable> replies = new ArrayList<>();
-        Queue<Framing.Decoded> open = new ArrayDeque<>(messages);
-        boolean goesOn = true;
-        while (goesOn && !open.isEmpty()) {
-            goesOn =
-                    switch (open.remove()) {
-                        case Framing.Decoded.Malformed(String reason) -> refuse(reason, replies);
-                        case Framing.Decoded.Message(AgentToServer first) ->
-                                take(withFollowers(first, open), replies);
-                    };
-        }
-        return replies;
+    /** Takes the first message, and those that are stored with it; what it gives sends answers. */
+    private Runnable reply(Queue<byte[]> open) {
+        return switch (Framing.readFramed(open.remove())) {
+            case Framing.Decoded.Malformed(String reason) -> {
+                metrics.malformed(Transport.WEBSOCKET);
+                yield () -> {
+                    answer(Answers.badRequest(ByteString.EMPTY, reason));
+                    if (++malformed >= MAX_MALFORMED) {
+                        close(CLOSE_PROTOCOL, "too many malformed messages");
+                    }
+                };
+            }
+            case Framing.Decoded.Message(AgentToServer first) -> {
+                malformed = 0;
+                List<AgentToServer> together = withFollowers(first, open);
+                long since = System.nanoTime();
+                Conversation.Reply reply = conversation.receive(together);
+                together.forEach(_ -> metrics.received(since));
+                yield () -> answer(together, reply);
+            }
+        };
     }
 
-    /** The message, and those of {@code open} that can be stored together with it. */
-    private List<AgentToServer> withFollowers(AgentToServer first, Queue<Framing.Decoded> open) {
+    private List<AgentToServer> withFollowers(AgentToServer first, Queue<byte[]> open) {
         List<AgentToServer> together = new ArrayList<>(List.of(first));
-        while (open.peek() instanceof Framing.Decoded.Message(AgentToServer next)
-                && conversation.takesTogether(first, next)) {
+        while (!open.isEmpty()
+                && Framing.readFramed(open.element())
+                        instanceof Framing.Decoded.Message(AgentToServer next)
+                && conversation.takesTogether(together, next)) {
             together.add(next);
             open.remove();
         }
         return together;
     }
 
-    /** False when the connection ends for it. */
-    private boolean refuse(String reason, List<Runnable> replies) {
-        metrics.malformed(Transport.WEBSOCKET);
-        replies.add(() -> answer(Answers.badRequest(ByteString.EMPTY, reason)));
-        if (++malformed < MAX_MALFORMED) {
-            return true;
-        }
-        replies.add(() -> close(CLOSE_PROTOCOL, "too many malformed messages"));
-        return false;
-    }
-
     /** Each message gets an answer, and the last one says what there is to say. */
-    private boolean take(List<AgentToServer> together, List<Runnable> replies) {
-        malformed = 0;
-        long since = System.nanoTime();
-        Conversation.Reply reply = conversation.receive(together);
-        together.forEach(_ -> metrics.received(since));
+    private void answer(List<AgentToServer> together, Conversation.Reply reply) {
         for (AgentToServer earlier : together.subList(0, together.size() - 1)) {
-            replies.add(() -> answer(Answers.to(earlier.getInstanceUid()).build()));
+            answer(Answers.to(earlier.getInstanceUid()).build());
         }
-        return switch (reply) {
-            case Conversation.Reply.Answer(ServerToAgent answer) -> {
-                replies.add(() -> answer(answer));
-                yield true;
-            }
+        switch (reply) {
+            case Conversation.Reply.Answer(ServerToAgent answer) -> answer(answer);
             case Conversation.Reply.Close(ServerToAgent last, String reason) -> {
-                replies.add(() -> answer(last));
-                replies.add(() -> close(SessionManager.CLOSE_POLICY, reason));
-                yield false;
+                answer(last);
+                close(SessionManager.CLOSE_POLICY, reason);
             }
-        };
+        }
     }
 
     @Override
@@ -254,6 +252,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
 
     @Override
     public void close(int code, String reason) {
+        closing = true;
         WebSocket current = socket;
         if (current != null) {
             current.close(code, reason);

@@ -7,6 +7,7 @@ import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.base.Brand;
 import dev.myriarch.http.ExchangeMemory;
 import dev.myriarch.http.PeerMemory;
+import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,10 @@ final class OpampEndpoint implements HttpHandler {
         /** Answers the upgrade; the ticket is released when the connection is over. */
         void upgrade(HttpExchange exchange, Peer peer, Admission.Ticket ticket) throws IOException;
 
-        ServerToAgent poll(Peer peer, Framing.Decoded.Message message);
+        /** To be closed when the poll is over. */
+        CredentialWatch.Poll watch(Peer peer);
+
+        ServerToAgent poll(CredentialWatch.Poll poll, AgentToServer message);
     }
 
     @Override
@@ -96,7 +100,11 @@ final class OpampEndpoint implements HttpHandler {
                         new Peer(credential, client.getHostAddress(), transport, certificateUntil);
                 switch (transport) {
                     case WEBSOCKET -> conversations.upgrade(exchange, peer, ticket);
-                    case HTTP -> poll(exchange, peer);
+                    case HTTP -> {
+                        try (CredentialWatch.Poll poll = conversations.watch(peer)) {
+                            poll(exchange, poll);
+                        }
+                    }
                 }
             }
         }
@@ -115,7 +123,7 @@ final class OpampEndpoint implements HttpHandler {
         PlainHttp.refuse(exchange, refused.status(), refused.reason());
     }
 
-    private void poll(HttpExchange exchange, Peer peer) throws IOException {
+    private void poll(HttpExchange exchange, CredentialWatch.Poll poll) throws IOException {
         ExchangeMemory memory = ExchangeMemory.of(exchange);
         memory.known(PeerMemory.Kind.AGENTS);
         switch (PlainHttp.read(exchange, maxMessageBytes)) {
@@ -128,7 +136,7 @@ final class OpampEndpoint implements HttpHandler {
                 }
                 Answer answer;
                 try (PeerMemory.Turn _ = turn.get()) {
-                    answer = answer(peer, bytes);
+                    answer = answer(poll, bytes);
                 }
                 if (memory.hold(answer.body.length)) {
                     PlainHttp.answer(exchange, answer.status, PROTOBUF, answer.body);
@@ -141,15 +149,15 @@ final class OpampEndpoint implements HttpHandler {
 
     private record Answer(int status, byte[] body) {}
 
-    private Answer answer(Peer peer, byte[] bytes) {
+    private Answer answer(CredentialWatch.Poll poll, byte[] bytes) {
         return switch (Framing.readPlain(bytes)) {
             case Framing.Decoded.Malformed(String reason) -> {
                 metrics.malformed(Transport.HTTP);
                 yield new Answer(400, Answers.badRequest(ByteString.EMPTY, reason).toByteArray());
             }
-            case Framing.Decoded.Message message -> {
+            case Framing.Decoded.Message(AgentToServer message) -> {
                 long since = System.nanoTime();
-                Answer answer = new Answer(200, conversations.poll(peer, message).toByteArray());
+                Answer answer = new Answer(200, conversations.poll(poll, message).toByteArray());
                 metrics.received(since);
                 metrics.sent();
                 yield answer;

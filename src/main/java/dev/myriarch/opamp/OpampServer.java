@@ -100,7 +100,7 @@ public final class OpampServer implements AutoCloseable {
         Instant silent = ports.clock().instant().minus(settings.offlineAfter());
         for (AgentSession session : sessions.all()) {
             // The sweeper takes it offline; its next poll opens a new session.
-            if (session.channel().isEmpty() && session.lastMessageAt().isBefore(silent)) {
+            if (session.channel().isEmpty() && session.isSilentSince(silent)) {
                 sessions.remove(session);
             }
         }
@@ -139,8 +139,11 @@ public final class OpampServer implements AutoCloseable {
     public void retryPushes() {
         manager.pushes().takeOwed().forEach(this::push);
         Instant now = ports.clock().instant();
+        Instant silent = now.minus(settings.offlineAfter());
         for (AgentSession session : sessions.all()) {
-            if (session.channel().isPresent() && SessionRefresh.isDueSoon(session, now)) {
+            if (session.channel().isPresent()
+                    && !session.isSilentSince(silent)
+                    && SessionRefresh.isDueSoon(session, now)) {
                 push(session);
             }
         }
@@ -282,23 +285,20 @@ public final class OpampServer implements AutoCloseable {
         }
 
         @Override
-        public ServerToAgent poll(Peer peer, Framing.Decoded.Message message) {
-            AgentToServer wire = message.message();
-            try (CredentialWatch.Poll poll = credentials.watch(peer)) {
-                return manager.backlog()
-                        .work(
-                                wire.getSerializedSize(),
-                                () ->
-                                        poll.hasEnded()
-                                                ? Answers.badRequest(
-                                                        wire.getInstanceUid(),
-                                                        CredentialWatch.ENDED)
-                                                : answer(peer, wire));
-            }
+        public CredentialWatch.Poll watch(Peer peer) {
+            return credentials.watch(peer);
         }
 
-        private ServerToAgent answer(Peer peer, AgentToServer wire) {
-            return switch (conversation(peer, Optional.empty()).receive(wire)) {
+        @Override
+        public ServerToAgent poll(CredentialWatch.Poll poll, AgentToServer wire) {
+            return manager.backlog().work(wire.getSerializedSize(), () -> answer(poll, wire));
+        }
+
+        private ServerToAgent answer(CredentialWatch.Poll poll, AgentToServer wire) {
+            if (poll.hasEnded()) {
+                return Answers.badRequest(wire.getInstanceUid(), CredentialWatch.ENDED);
+            }
+            return switch (conversation(poll.peer(), Optional.empty()).receive(wire)) {
                 case Conversation.Reply.Answer(ServerToAgent answer) -> answer;
                 case Conversation.Reply.Close(ServerToAgent last, _) -> last;
             };

@@ -75,7 +75,9 @@ final class SessionManager {
         this.packages = new PackageOffering(ports.inventory().packages(), store, writer, metrics);
         OpampPorts.Inventory inventory =
                 ports.inventory().with(new RenderedBodies(ports.inventory().rendered()));
-        SessionRefresh refresh = new SessionRefresh(store, writer, ports.bus(), rivals, packages);
+        SessionRefresh refresh =
+                new SessionRefresh(
+                        store, writer, ports.bus(), rivals, packages, settings.offlineAfter());
         this.processor =
                 new MessageProcessor(
                         ports,
@@ -113,10 +115,7 @@ final class SessionManager {
     sealed interface Opening {
         record Opened(AgentSession session) implements Opening {}
 
-        /**
-         * @param flapping nothing but the connections themselves tells the two machines apart
-         */
-        record Clone(boolean flapping) implements Opening {}
+        record Clone() implements Opening {}
 
         record Foreign() implements Opening {}
 
@@ -154,12 +153,12 @@ final class SessionManager {
                         .map(agent -> agent.description().hostName());
         if (IdentityRules.ofHost(rival, message) instanceof IdentityRules.Claim.Clone clone) {
             conflicts.add(message.id(), peer, cloneText(clone), now);
-            return new Opening.Clone(false);
+            return new Opening.Clone();
         }
         if (isFlapping(peer, channel, message, now)) {
             conflicts.add(message.id(), peer, FLAPPING, now);
             sessions.find(message.id()).ifPresent(this::askForEverything);
-            return new Opening.Clone(true);
+            return new Opening.Clone();
         }
         boolean bound = stored.filter(a -> rebinding.bindsReleased(a, peer, now)).isPresent();
         AgentSession session =

@@ -21,13 +21,16 @@ final class SessionRefresh {
     private final EventBus bus;
     private final Rivals rivals;
     private final PackageOffering packages;
+    private final Duration offlineAfter;
 
     SessionRefresh(
             AgentStore store,
             ChangeWriter writer,
             EventBus bus,
             Rivals rivals,
-            PackageOffering packages) {
+            PackageOffering packages,
+            Duration offlineAfter) {
+        this.offlineAfter = offlineAfter;
         this.store = store;
         this.writer = writer;
         this.bus = bus;
@@ -68,13 +71,14 @@ final class SessionRefresh {
         }
     }
 
-    /** An agent that was taken for lost is marked as online again. */
+    /** An agent that was taken for lost is marked as online again, unless only its socket lives. */
     private Optional<Agent> readStored(AgentSession session, Instant now) {
         Optional<Agent> agent = store.find(session.id());
         boolean back =
                 agent.isPresent()
                         && !agent.get().connection().online()
                         && !session.ended()
+                        && !session.isSilentSince(now.minus(offlineAfter))
                         && writer.markOnline(session, now);
         if (back) {
             bus.publish(new BusEvent.AgentStateChanged(List.of(session.id())));

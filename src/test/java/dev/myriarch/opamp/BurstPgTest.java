@@ -2,15 +2,22 @@ package dev.myriarch.opamp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.agent.Reported;
+import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.domain.AgentId;
+import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.TestDatabase;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -112,6 +119,79 @@ class BurstPgTest {
     }
 
     @Test
+    void healthFromBeforeAStatusIsStoredAsEarlier() {
+        recorded("000", "004").forEach(together::say);
+        together.desk.database.setBefore(_ -> together.clock().advance(Duration.ofMillis(1)));
+
+        burst(List.of(health(Replay.SUPERVISOR, 3), recorded("006", "006").getFirst()));
+
+        Reported reported = together.desk.agent(Replay.SUPERVISOR).reported();
+        assertThat(reported.healthAt().orElseThrow())
+                .isBefore(reported.remoteConfig().orElseThrow().at());
+    }
+
+    @Test
+    void whatACopySaysBeforeItHearsItsNewUidIsNotStoredForTheOriginal() {
+        AgentToServer first = recorded("000", "000").getFirst();
+        together.say(first);
+        AgentSession original = together.session(Replay.SUPERVISOR);
+        Reported before = together.desk.agent(Replay.SUPERVISOR).reported();
+        Conversation copy = together.desk.websocket();
+        AgentDescription elsewhere =
+                AgentDescription.newBuilder()
+                        .addNonIdentifyingAttributes(AgentMessages.attribute("host.name", "copy"))
+                        .build();
+
+        for (AgentToServer message :
+                List.of(
+                        first.toBuilder().setAgentDescription(elsewhere).build(),
+                        health(Replay.SUPERVISOR, 1))) {
+            assertThat(Desk.answer(copy, message).hasAgentIdentification()).isTrue();
+        }
+
+        assertThat(together.session(Replay.SUPERVISOR)).isSameAs(original);
+        assertThat(together.desk.agent(Replay.SUPERVISOR).reported()).isEqualTo(before);
+    }
+
+    @Test
+    void aGatewayHasNoBurstsAndSoNoPauses() {
+        byte[] report = AnsweringDesk.framed(health(Replay.SUPERVISOR, 1));
+        assertThat(together.connection.beginsBurst(report)).isTrue();
+
+        together.connect(
+                new AgentAuthentication.Accepted("token:1", Optional.empty(), Map.of(), true));
+
+        assertThat(together.connection.beginsBurst(report)).isFalse();
+    }
+
+    @Test
+    void aReportWaitsInACrowd() {
+        byte[] report = AnsweringDesk.framed(health(Replay.SUPERVISOR, 1));
+        Beat beat = together.desk.desk.backlog().beat();
+        // Twice as many, because a second may end among them.
+        for (int other = 0; other < 2 * Beat.CROWD; other++) {
+            Duration _ = beat.new Member().pause();
+        }
+        // A wake-up that is left over from earlier work would end the wait.
+        LockSupport.parkNanos(1);
+        long begin = System.nanoTime();
+
+        assertThat(together.connection.beginsBurst(report)).isTrue();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(Beat.LEAST);
+    }
+
+    @Test
+    void theRestOfABurstDoesNotCountOnceItsCredentialHasEnded() {
+        together.desk.database.setBefore(
+                _ -> together.connection.credentialEnded(Presence.Ending.ofToken()));
+
+        burst(recorded("000", "006"));
+
+        assertThat(together.desk.eventTypes(Replay.SUPERVISOR)).containsExactly("registered");
+    }
+
+    @Test
     void aGapInABurstAsksForEverything() {
         recorded("000", "000").forEach(together::say);
         together.takeSaid();
@@ -170,5 +250,9 @@ class BurstPgTest {
         List<String> said = together.takeSaid();
         assertThat(said.subList(0, 296)).noneMatch(answer -> answer.contains("Unavailable"));
         assertThat(said.getLast()).contains("Unavailable");
+        // The first contact was a change too, and the limit ends in the middle of a burst.
+        assertThat(together.desk.agent(Replay.SUPERVISOR).reported().health())
+                .asString()
+                .contains("failure 299");
     }
 }

@@ -124,14 +124,28 @@ class OwedPushServerTest {
         TestReplica.Socket socket = agent(1);
         desireConfig(1);
         clock.advance(SessionRefresh.EVERY.minusSeconds(5));
+        assertThat(socket.ask(message(1, 1).build()).hasRemoteConfig()).isFalse();
 
         replica.server.retryPushes();
 
         offersConfig(socket.next());
         clock.advance(Duration.ofSeconds(30));
         database.takeStatements();
-        assertThat(socket.ask(message(1, 1).build()).hasErrorResponse()).isFalse();
+        assertThat(socket.ask(message(1, 2).build()).hasErrorResponse()).isFalse();
         assertThat(database.takeStatements()).isEmpty();
+    }
+
+    @Test
+    void aPushBringsNoAgentOnlineOfWhichOnlyTheSocketLives() throws Exception {
+        TestReplica.Socket socket = agent(1);
+        clock.advance(SessionRefresh.EVERY);
+        replica.server.sweep();
+        desireConfig(1);
+
+        replica.server.resume();
+
+        offersConfig(socket.next());
+        assertThat(store.find(id(1)).orElseThrow().connection().online()).isFalse();
     }
 
     @Test
