@@ -22,7 +22,7 @@ record WorstFirst(String sql, Jdbc.Binder binder) {
     private static final int LOOKUP = 4;
 
     /** The statement has the condition so often. */
-    private static final int CONDITIONS = 4;
+    private static final int CONDITIONS = 5;
 
     static boolean serves(AgentQuery query) {
         return query.sort().equals(AgentFilter.BY_STATE) && AgentCountsPg.know(query);
@@ -46,28 +46,27 @@ record WorstFirst(String sql, Jdbc.Binder binder) {
     private static String sql(AgentFilter filter) {
         return """
         WITH page AS (SELECT ?::integer AS last),
-        causes AS MATERIALIZED (
-          SELECT state, cause, collector_is_unsettled(kind, state) AS is_aside,
-            sum(agents) FILTER (WHERE %2$s) AS agents, sum(agents) AS everybody
-          FROM agent_counts AS listing GROUP BY 1, 2, 3),
+        states AS MATERIALIZED (
+          SELECT state, sum(agents) FILTER (WHERE %2$s) AS agents, sum(agents) AS everybody,
+            bool_and(collector_is_unsettled(kind, state)) FILTER (WHERE %2$s) AS is_aside
+          FROM agent_counts AS listing GROUP BY state),
         reached AS MATERIALIZED (
           SELECT state, CASE
               WHEN is_aside AND everybody * LEAST(agents, last)
-                <= agents * GREATEST((SELECT sum(everybody) FROM causes) / %4$d, last) THEN 'aside'
+                <= agents * GREATEST((SELECT sum(everybody) FROM states) / %4$d, last) THEN 'aside'
               WHEN before = max(before) OVER () AND agents * agents >= %3$d * total THEN 'index'
               ELSE 'scan' END AS way
           FROM page, (
-            SELECT state, sum(agents) AS agents, sum(everybody) AS everybody, bool_and(is_aside) AS is_aside,
-              sum(sum(agents)) OVER (ORDER BY %1$s) - sum(agents) AS before, sum(sum(agents)) OVER () AS total
-            FROM causes AS listing WHERE agents > 0 GROUP BY state) AS states
+            SELECT *, sum(agents) OVER (ORDER BY %1$s) - agents AS before, sum(agents) OVER () AS total
+            FROM states AS listing WHERE agents > 0) AS ordered
           WHERE before < last)
         SELECT agent_id FROM (
-          SELECT found.* FROM causes JOIN reached USING (state) CROSS JOIN LATERAL (
+          SELECT found.* FROM reached CROSS JOIN LATERAL (
             SELECT agent_id, state, host_name FROM troubled_collectors AS aside
-            WHERE state = causes.state AND hashtext(cause) = hashtext(causes.cause) AND cause = causes.cause
+            WHERE state = reached.state
               AND (SELECT %2$s FROM agent_listing AS listing WHERE agent_id = aside.agent_id)
             ORDER BY lower(host_name), agent_id LIMIT (SELECT last FROM page)) AS found
-          WHERE way = 'aside' AND agents > 0
+          WHERE way = 'aside'
           UNION ALL
           SELECT agent_id, state, host_name FROM agent_listing AS listing
           WHERE EXISTS (SELECT FROM reached WHERE way = 'scan')

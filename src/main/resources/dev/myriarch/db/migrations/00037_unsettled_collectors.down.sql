@@ -36,3 +36,4 @@ $$;
 
 DELETE FROM troubled_collectors WHERE NOT collector_is_troubled('collector', state);
 DROP FUNCTION collector_is_unsettled;
+DROP INDEX troubled_collectors_order;

@@ -45,3 +45,4 @@ $$;
 INSERT INTO troubled_collectors
   SELECT agent_id, state, cause, fleet, host_name FROM agent_listing
   WHERE collector_is_unsettled(kind, state) AND NOT collector_is_troubled(kind, state);
+CREATE INDEX troubled_collectors_order ON troubled_collectors (state, lower(host_name), agent_id);
