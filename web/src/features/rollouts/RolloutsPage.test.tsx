@@ -57,6 +57,16 @@ describe('the list of rollouts', () => {
     await screen.findByText("Your role doesn't include rollouts:operate.");
   });
 
+  it('says that no rollout is coming because Git was refused', async () => {
+    const api = await startApi({ scenario: 'fresh' });
+    const stats = await get('/stats/overview');
+    const body = { ...stats, gitops: { ...stats.gitops, state: 'error' } };
+    api.override('/stats/overview', { status: 200, body });
+    renderPage(<RolloutsPage />, '/rollouts');
+    await screen.findByText('The last sync with Git failed, so no change is on its way.');
+    screen.getByRole('link', { name: 'Open GitOps' });
+  });
+
   it('says that nothing is under way, and shows an error', async () => {
     const api = await startApi({ scenario: 'fresh' });
     const { unmount } = renderPage(<RolloutsPage />, '/rollouts');

@@ -5,6 +5,7 @@ import { pageQuery } from '../../shared/api/paging';
 import { refusalOf } from '../../shared/api/permissions';
 import { liveRolloutsQuery, rolloutListQuery } from '../../shared/api/queries/rollouts';
 import { meQuery } from '../../shared/api/queries/session';
+import { statsQuery } from '../../shared/api/queries/system';
 import type { RolloutSummary } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
 import { Button } from '../../shared/ui/Button';
@@ -62,6 +63,18 @@ export default function RolloutsPage() {
 function Live({ items }: { items: readonly RolloutSummary[] }) {
   const me = useQuery(meQuery).data;
   const [asking, setAsking] = useState<string>();
+  const gitFailed = useQuery(statsQuery).data?.gitops.state === 'error';
+  if (items.length === 0 && gitFailed) {
+    return (
+      <EmptyState
+        icon="warning"
+        title="No active rollouts"
+        action={<Link to="/gitops">Open GitOps</Link>}
+      >
+        The last sync with Git failed, so no change is on its way.
+      </EmptyState>
+    );
+  }
   if (items.length === 0) {
     return (
       <EmptyState
