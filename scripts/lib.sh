@@ -201,10 +201,16 @@ go_program() {
   echo "$root/target/go/$1"
 }
 
-# Compiles the tests and sets test_classpath, so that a program among them can be started.
+# Compiles the tests when a source is newer, and sets test_classpath, so that a program among them can be started.
 compile_tests() {
-  maven -q -Pquick -DskipUi=true test-compile dependency:build-classpath \
-    -Dmdep.includeScope=test -Dmdep.outputFile="$root/target/test-classpath.txt"
+  local stamp=$root/target/test-classes/.compiled started
+  if ! [ -f "$stamp" ] || [ -n "$(find "$root/pom.xml" "$root/api" "$root/src" -newer "$stamp" -print -quit)" ]; then
+    echo "compiling: this takes a few minutes, and is skipped when nothing changed" >&2
+    started=$(mktemp)
+    maven -q -Pquick -DskipUi=true test-compile dependency:build-classpath \
+      -Dmdep.includeScope=test -Dmdep.outputFile="$root/target/test-classpath.txt" >&2
+    mv "$started" "$stamp"
+  fi
   test_classpath=$root/target/test-classes:$root/target/classes:$(cat "$root/target/test-classpath.txt")
 }
 

@@ -45,7 +45,7 @@ final class Scale implements Callable<Integer> {
             split = ",",
             description =
                     "What happens to them, in this order: change, reconnect, restart, replica-dies, failover,"
-                            + " versions (default: change).")
+                            + " versions (default: change). With versions each agent has an updater, and two connections.")
     private Set<ScaleEvent> events = EnumSet.of(ScaleEvent.CHANGE);
 
     @Option(
@@ -91,7 +91,8 @@ final class Scale implements Callable<Integer> {
 
     @Option(
             names = "--statements",
-            description = "Also say which statements took longest in each phase.")
+            description =
+                    "After each phase, say its figures at once, and which statements took longest.")
     private boolean statements;
 
     @Option(
@@ -161,7 +162,12 @@ final class Scale implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-
+        if (Stream.of(sizes.stream(), pace.stream(), rate.stream())
+                .flatMap(each -> each)
+                .anyMatch(number -> number < 1)) {
+            say("scale: AGENTS, --pace and --rate must be 1 or more");
+            return 2;
+        }
         int connections = events.contains(ScaleEvent.VERSIONS) ? 2 : 1;
         for (int agents : sizes) {
             List<Integer> _ = ScaleMachine.here().replicas(agents, connections, replicas);
@@ -176,6 +182,9 @@ final class Scale implements Callable<Integer> {
             Files.writeString(json, Json.write(report.json()) + "\n");
             say("also in " + json);
         }
+        System.out.print(report.summary());
+        System.out.println(
+                "\nPassed: after each event every collector was well and every rollout complete.");
         return 0;
     }
 
@@ -192,7 +201,12 @@ final class Scale implements Callable<Integer> {
         List<String> options = Stream.concat(Stream.of("-Xmx" + heap), java.stream()).toList();
         try (ScaleFleet fleet =
                 new ScaleFleet(
-                        folder, shares, options, events, statements, new ScaleWatch(limit))) {
+                        folder,
+                        shares,
+                        options,
+                        events,
+                        statements,
+                        new ScaleWatch(limit, statements))) {
             pace.ifPresent(fleet::pace);
             ScaleMeter meter = fleet.begin(server);
             report.add(agents, meter.figures());
@@ -218,6 +232,7 @@ final class Scale implements Callable<Integer> {
         return GoDuration.parse(text)
                 .map(GoDuration::toDuration)
                 .filter(Duration::isPositive)
-                .orElseThrow(() -> new IllegalArgumentException("give a time such as 60s"));
+                .orElseThrow(
+                        () -> new CommandLine.TypeConversionException("give a time such as 60s"));
     }
 }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import picocli.CommandLine.TypeConversionException;
 
 /** What may happen to a whole fleet. */
 enum ScaleEvent {
@@ -33,7 +34,7 @@ enum ScaleEvent {
                 .filter(event -> event.option().equals(option))
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException(
+                        new TypeConversionException(
                                 "there is no event %s, but %s".formatted(option, options())));
     }
 

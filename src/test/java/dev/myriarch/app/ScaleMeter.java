@@ -79,8 +79,7 @@ final class ScaleMeter {
 
     private void note(String phase, Map<String, Double> all) {
         figures.put(phase, all);
-        watch.say(phase + ":");
-        all.forEach((name, value) -> watch.say("  " + name + ": " + ScaleReport.number(value)));
+        watch.sayOver(phase, all);
         fleet.database().takeStatements().forEach(line -> watch.say("  " + line));
     }
 
@@ -111,11 +110,11 @@ final class ScaleMeter {
         }
         all.put("cores of the simulators", cores(before.players(), after.players(), seconds));
         all.put(
-                "kB of the replicas for an agent",
+                "kB that the replicas grew for an agent",
                 (after.servers().kilobytes() - start.servers().kilobytes()) / agents);
         all.put("MB of the replicas", after.servers().kilobytes() / 1024.0);
         try {
-            all.put("MB of the largest heap", fleet.heap() / (1 << 20));
+            all.put("MB set aside for the largest heap", fleet.heap() / (1 << 20));
         } catch (AssertionError silent) {
             watch.say("the heap is not known: " + silent.getMessage());
         }

@@ -3,6 +3,7 @@ package dev.myriarch.app;
 import dev.myriarch.base.Value;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,16 @@ import java.util.Set;
 
 /** The figures of fleets of several sizes, by phase. */
 final class ScaleReport {
+    /** Ends of the names of the figures that size a server; the last one is that of every page. */
+    private static final List<String> PEAKS =
+            List.of(
+                    "cores of the replicas",
+                    "MB of the replicas",
+                    "cores of PostgreSQL",
+                    "MB of PostgreSQL",
+                    "MB of the database on disk",
+                    "p99 in ms");
+
     private final Map<Integer, Map<String, Map<String, Double>>> fleets = new LinkedHashMap<>();
 
     void add(int agents, Map<String, Map<String, Double>> figures) {
@@ -42,6 +53,29 @@ final class ScaleReport {
             });
         });
         return text.toString();
+    }
+
+    /** The highest figures of any phase, a row for each size. */
+    String summary() {
+        StringBuilder text = new StringBuilder("\n| Agents | ");
+        text.append(String.join(" | ", PEAKS)).append(" |\n|");
+        text.append(" ---: |".repeat(1 + PEAKS.size())).append('\n');
+        fleets.forEach((agents, phases) -> {
+            text.append(String.format(Locale.ROOT, "| %,d |", agents));
+            PEAKS.forEach(
+                    name -> text.append(' ').append(number(highest(phases, name))).append(" |"));
+            text.append('\n');
+        });
+        return text.toString();
+    }
+
+    private static double highest(Map<String, Map<String, Double>> phases, String ending) {
+        return phases.values().stream()
+                .flatMap(figures -> figures.entrySet().stream())
+                .filter(figure -> figure.getKey().endsWith(ending))
+                .mapToDouble(Map.Entry::getValue)
+                .max()
+                .orElse(0);
     }
 
     private static String cell(Map<String, Double> figures, String name) {

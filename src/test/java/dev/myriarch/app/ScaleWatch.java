@@ -19,14 +19,17 @@ final class ScaleWatch {
 
     private final long begin = System.nanoTime();
     private final Duration limit;
+    private final boolean details;
     private final Map<String, Integer> linesRead = new HashMap<>();
     private final Map<String, Double> marks = new HashMap<>();
     private Duration told = Duration.ZERO;
 
     /**
      * @param limit for all that is waited for together
+     * @param details whether the figures of a phase are told as soon as it is over
      */
-    ScaleWatch(Duration limit) {
+    ScaleWatch(Duration limit, boolean details) {
+        this.details = details;
         this.limit = limit;
     }
 
@@ -36,6 +39,13 @@ final class ScaleWatch {
 
     void say(String line) {
         System.err.printf(Locale.ROOT, "%4d s  %s%n", elapsed().toSeconds(), line);
+    }
+
+    void sayOver(String phase, Map<String, Double> figures) {
+        say(phase + ": over");
+        if (details) {
+            figures.forEach((name, value) -> say("  " + name + ": " + ScaleReport.number(value)));
+        }
     }
 
     /** Notes how long a part of the current phase took. */
