@@ -48,6 +48,7 @@ func main() {
 	collectors := flag.Int("collectors", 2000, "agents that take configurations")
 	updaters := flag.Int("updaters", 0, "agents that take none")
 	dialers := flag.Int("dialers", 16, "connections that are opened at the same time")
+	between := flag.Duration("between", 0, "least time from one new agent to the next")
 	perSecond := flag.Float64("heartbeats", 2, "of each agent in a second")
 	warmUp := flag.Duration("warm-up", 15*time.Second, "heartbeats before the measurement")
 	measured := flag.Duration("measure", 30*time.Second, "length of the measurement")
@@ -57,7 +58,7 @@ func main() {
 	l := &load{pid: *pid}
 	fmt.Printf("%s, %d + %d agents\n", *name, *collectors, *updaters)
 	before := rssKilobytes(*pid)
-	if err := l.connect(strings.Replace(*url, "http", "ws", 1)+"/v1/opamp", *token, *collectors, *updaters, *dialers); err != nil {
+	if err := l.connect(strings.Replace(*url, "http", "ws", 1)+"/v1/opamp", *token, *collectors, *updaters, *dialers, *between); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
@@ -75,7 +76,7 @@ func main() {
 }
 
 // connect opens all connections and waits until every collector has its configuration.
-func (l *load) connect(url, token string, collectors, updaters, dialers int) error {
+func (l *load) connect(url, token string, collectors, updaters, dialers int, between time.Duration) error {
 	for i := range collectors + updaters {
 		l.agents = append(l.agents, newAgent(l, i, i >= collectors))
 	}
@@ -97,7 +98,8 @@ func (l *load) connect(url, token string, collectors, updaters, dialers int) err
 		})
 	}
 	go func() {
-		for _, a := range l.agents {
+		for i, a := range l.agents {
+			time.Sleep(time.Until(start.Add(time.Duration(i) * between)))
 			work <- a
 		}
 		close(work)

@@ -222,7 +222,7 @@ final class ScaleFleet implements AutoCloseable {
                 .mapToDouble(each ->
                         cluster.metric(each, "myriarch_jvm_memory_committed_bytes{area=\"heap\"}"))
                 .max()
-                .orElseThrow();
+                .orElseThrow(() -> new AssertionError("no replica runs"));
     }
 
     String standing() {
