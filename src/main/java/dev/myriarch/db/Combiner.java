@@ -1,5 +1,6 @@
 package dev.myriarch.db;
 
+import dev.myriarch.base.Crowd;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,18 +18,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers questions of many threads together. What is asked while a call is under way waits, and
  * the next call answers all of it. A call is made by one of those who wait for it, so there is no
- * thread to stop, and whoever is alone does not wait. Thread-safe and bounded.
+ * thread to stop, and whoever is alone does not wait. A {@link Crowd} waits a moment for its
+ * stragglers, or each of its steps would take several calls. Thread-safe and bounded.
  *
  * @param <Q> a question
  * @param <A> an answer
  */
 public final class Combiner<Q, A> {
+    /** So many questions are worth a call, whoever else is on the way. */
+    static final int ENOUGH = 32;
+
+    /** A crowd is complete when nobody has come for so long. */
+    private static final Duration LULL = Duration.ofMillis(4);
+
+    private static final int MOST_LULLS = 5;
+
     private final Limits limits;
+    private final Duration lull;
     private final Function<Q, ?> subject;
     private final Function<List<Q>, List<Outcome<A>>> call;
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<Waiting<Q, A>> queue = new ArrayDeque<>();
     private boolean busy;
+    private @Nullable Thread gatherer;
     private volatile @Nullable Thread caller;
 
     /**
@@ -57,7 +69,12 @@ public final class Combiner<Q, A> {
     private static final class Waiting<Q, A> {
         final Q question;
         final Thread thread = Thread.currentThread();
+        final boolean isHurried = !Crowd.hasThisThread();
         volatile Phase phase = Phase.QUEUED;
+
+        /** Only the first in the queue sets a timer: the time of the others is over later. */
+        volatile boolean watchesClock;
+
         @Nullable Outcome<A> outcome;
 
         Waiting(Q question) {
@@ -77,7 +94,16 @@ public final class Combiner<Q, A> {
      */
     public Combiner(
             Limits limits, Function<Q, ?> subject, Function<List<Q>, List<Outcome<A>>> call) {
+        this(limits, LULL, subject, call);
+    }
+
+    Combiner(
+            Limits limits,
+            Duration lull,
+            Function<Q, ?> subject,
+            Function<List<Q>, List<Outcome<A>>> call) {
         this.limits = limits;
+        this.lull = lull;
         this.subject = subject;
         this.call = call;
     }
@@ -122,7 +148,11 @@ public final class Combiner<Q, A> {
                 throw unavailable(
                         "%d queries are waiting for the database".formatted(queue.size()));
             }
+            own.watchesClock = queue.isEmpty();
             queue.addLast(own);
+            if (gatherer != null && isComplete()) {
+                LockSupport.unpark(gatherer);
+            }
             boolean first = !busy;
             busy = true;
             return first;
@@ -148,8 +178,8 @@ public final class Combiner<Q, A> {
                 }
                 taken = true;
             }
-            if (taken) {
-                // It is the timeout of a statement that ends it now.
+            if (taken || !own.watchesClock) {
+                // Once it is taken, the timeout of a statement ends it.
                 LockSupport.park(this);
             } else {
                 LockSupport.parkNanos(this, left);
@@ -172,14 +202,51 @@ public final class Combiner<Q, A> {
     private boolean giveUp(Waiting<Q, A> own) {
         lock.lock();
         try {
-            return own.phase == Phase.QUEUED && queue.remove(own);
+            boolean gone = own.phase == Phase.QUEUED && queue.remove(own);
+            passOnClock();
+            return gone;
         } finally {
             lock.unlock();
         }
     }
 
+    private void passOnClock() {
+        Waiting<Q, A> first = queue.peekFirst();
+        if (first != null && !first.watchesClock) {
+            first.watchesClock = true;
+            LockSupport.unpark(first.thread);
+        }
+    }
+
+    /** Waits while more of a crowd keep coming. */
+    private void gather() {
+        int seen = 0;
+        for (int lulls = 0; ; lulls++) {
+            lock.lock();
+            try {
+                if (isComplete() || queue.size() == seen || lulls == MOST_LULLS) {
+                    gatherer = null;
+                    return;
+                }
+                seen = queue.size();
+                gatherer = Thread.currentThread();
+            } finally {
+                lock.unlock();
+            }
+            LockSupport.parkNanos(this, lull.toNanos());
+        }
+    }
+
+    private boolean isComplete() {
+        return queue.size() >= Math.min(ENOUGH, limits.together())
+                || queue.stream().anyMatch(one -> one.isHurried);
+    }
+
     /** Makes one call, in which the own question is the first, and hands on. */
     private void lead(Waiting<Q, A> own) {
+        if (!own.isHurried) {
+            gather();
+        }
         List<Waiting<Q, A>> taken = take();
         // An interrupt of this thread is not one of the others.
         boolean interrupted = Thread.interrupted();
@@ -225,6 +292,7 @@ public final class Combiner<Q, A> {
                     all.remove();
                 }
             }
+            passOnClock();
             return taken;
         } finally {
             lock.unlock();

@@ -31,34 +31,40 @@ final class Beat {
         this.nanoTime = nanoTime;
     }
 
-    /** One connection. However much it sends, it is no crowd. */
+    /** Whether there is a crowd now; who asks does not add to it. */
+    boolean isCrowded() {
+        return count(Math.floorDiv(nanoTime.getAsLong(), SECOND), 0) >= CROWD;
+    }
+
+    /** Connections of this second or of the one before, whichever had more. */
+    private int count(long current, int newcomers) {
+        lock.lock();
+        try {
+            if (current != second) {
+                inLastSecond = Math.abs(current - second) == 1 ? inThisSecond : 0;
+                inThisSecond = 0;
+                second = current;
+            }
+            inThisSecond += newcomers;
+            return Math.max(inThisSecond, inLastSecond);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** One connection, and confined to its reader. However much it sends, it is no crowd. */
     final class Member {
         private long countedIn = Long.MIN_VALUE;
 
         /** How long a report that has just come waits for the next beat. */
         Duration pause() {
             long now = nanoTime.getAsLong();
-            return isCrowded(Math.floorDiv(now, SECOND))
+            long current = Math.floorDiv(now, SECOND);
+            int connections = count(current, countedIn == current ? 0 : 1);
+            countedIn = current;
+            return connections >= CROWD
                     ? LEAST.plusNanos(Math.floorMod(-now - LEAST.toNanos(), EVERY.toNanos()))
                     : Duration.ZERO;
-        }
-
-        private boolean isCrowded(long current) {
-            lock.lock();
-            try {
-                if (current != second) {
-                    inLastSecond = Math.abs(current - second) == 1 ? inThisSecond : 0;
-                    inThisSecond = 0;
-                    second = current;
-                }
-                if (countedIn != current) {
-                    countedIn = current;
-                    inThisSecond++;
-                }
-                return Math.max(inThisSecond, inLastSecond) >= CROWD;
-            } finally {
-                lock.unlock();
-            }
         }
     }
 }

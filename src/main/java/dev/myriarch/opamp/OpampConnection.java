@@ -1,6 +1,7 @@
 package dev.myriarch.opamp;
 
 import com.google.protobuf.ByteString;
+import dev.myriarch.base.Crowd;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.http.PeerMemory;
 import dev.myriarch.opamp.proto.AgentToServer;
@@ -8,6 +9,7 @@ import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.websocket.WebSocket;
 import dev.myriarch.websocket.WebSocketHandler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
     private volatile boolean closing;
     private volatile Optional<Presence.Ending> credentialEnded = Optional.empty();
     private int malformed;
+    private boolean isInCrowd;
 
     /**
      * @param conversation builds the conversation on this channel
@@ -103,16 +106,20 @@ final class OpampConnection implements WebSocketHandler, Channel {
             return false;
         }
         // The first message after a reconnection looks like a heartbeat, but has to be stored.
-        if (!conversation.hasBegun() || Heartbeat.read(bytes).isEmpty()) {
-            LockSupport.parkNanos(this, beat.pause().toNanos());
-        }
+        boolean isReport = !conversation.hasBegun() || Heartbeat.read(bytes).isEmpty();
+        Duration pause = isReport ? beat.pause() : Duration.ZERO;
+        isInCrowd = pause.isPositive();
+        LockSupport.parkNanos(this, pause.toNanos());
         return true;
     }
 
     @Override
     public void burst(List<byte[]> messages) {
         onMessage.run();
-        Queue<byte[]> open = new ArrayDeque<>(messages);
+        Crowd.run(isInCrowd, () -> replyToAll(new ArrayDeque<>(messages)));
+    }
+
+    private void replyToAll(Queue<byte[]> open) {
         while (!open.isEmpty()) {
             int bytes = open.stream().mapToInt(message -> message.length).sum();
             Runnable reply = conversation.backlog().work(bytes, () -> replyInTurn(open, bytes));

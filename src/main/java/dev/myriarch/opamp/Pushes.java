@@ -2,6 +2,7 @@ package dev.myriarch.opamp;
 
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentStore;
+import dev.myriarch.base.Crowd;
 import dev.myriarch.base.FailureLog;
 import dev.myriarch.base.Span;
 import dev.myriarch.opamp.proto.ServerToAgent;
@@ -29,6 +30,7 @@ final class Pushes {
     private final OpampMetrics metrics;
     private final FailureLog failures;
     private final PushLine line;
+    private final Beat beat;
 
     /** Sessions that are owed a push; at most as many as there are. */
     private final Set<AgentSession> owed = ConcurrentHashMap.newKeySet();
@@ -49,6 +51,7 @@ final class Pushes {
         this.processor = processor;
         this.metrics = metrics;
         this.line = new PushLine(AT_ONCE, backlog);
+        this.beat = backlog.beat();
     }
 
     /** On a thread of its own, because a peer that takes nothing holds whoever sends to it. */
@@ -62,6 +65,10 @@ final class Pushes {
 
     /** Sends what the agent is owed; for agents that poll, the next poll brings it. */
     void push(AgentSession session) {
+        Crowd.run(beat.isCrowded(), () -> sendTraced(session));
+    }
+
+    private void sendTraced(AgentSession session) {
         boolean _ =
                 Span.<Boolean, RuntimeException>call(
                         "agent.push",

@@ -2,7 +2,9 @@ package dev.myriarch.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
+import dev.myriarch.base.Crowd;
 import dev.myriarch.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,8 +14,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +48,7 @@ final class CombinerTest {
         calls.add(questions);
         if (questions.contains("first")) {
             begun.countDown();
-            awaitGate();
+            await(gate);
         }
         if (questions.contains("broken")) {
             throw new IllegalArgumentException("broken");
@@ -57,9 +61,9 @@ final class CombinerTest {
                 .toList();
     }
 
-    private void awaitGate() {
+    private static void await(CountDownLatch latch) {
         try {
-            gate.await();
+            latch.await();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -157,6 +161,83 @@ final class CombinerTest {
         assertThat(first.get()).isEqualTo("first!");
         assertThat(combiner.ask("next")).isEqualTo("next!");
         assertThat(calls).containsExactly(List.of("first"), List.of("next"));
+    }
+
+    /** Only the first of them has a timer. */
+    @Test
+    void allWhoWaitTooLongGiveUp() throws Exception {
+        Combiner<String, String> combiner = combiner(100, 10, Duration.ofMillis(200));
+        Future<String> _ = threads.submit(() -> combiner.ask("first"));
+        begun.await();
+        List<Future<String>> late =
+                IntStream.range(0, 50)
+                        .mapToObj(number -> threads.submit(() -> combiner.ask(number + "")))
+                        .toList();
+        for (Future<String> each : late) {
+            assertThatThrownBy(() -> each.get(1, TimeUnit.MINUTES)).hasMessageContaining("busy");
+        }
+        assertThat(calls).containsExactly(List.of("first"));
+    }
+
+    @Test
+    void whoeverIsLeftBehindByACallStillGivesUp() throws Exception {
+        CountDownLatch secondGate = new CountDownLatch(1);
+        Combiner<String, String> combiner =
+                new Combiner<>(
+                        new Combiner.Limits(10, 1, Duration.ofSeconds(5)),
+                        question -> question,
+                        questions -> {
+                            if (questions.contains("slow")) {
+                                await(secondGate);
+                            }
+                            return answer(questions);
+                        });
+        List<Future<String>> answers = askDuringTheFirst(combiner, List.of("slow", "behind"));
+        gate.countDown();
+        try {
+            assertThatThrownBy(() -> answers.get(2).get(1, TimeUnit.MINUTES))
+                    .hasMessageContaining("busy");
+        } finally {
+            secondGate.countDown();
+        }
+    }
+
+    private Combiner<String, String> gathering(Duration lull) {
+        return new Combiner<>(
+                new Combiner.Limits(100, 100, LONG), lull, question -> question, this::answer);
+    }
+
+    private List<Future<?>> askInACrowd(Combiner<String, String> combiner, int many) {
+        return IntStream.range(0, many)
+                .<Future<?>>mapToObj(number ->
+                        threads.submit(() -> Crowd.run(true, () -> combiner.ask("q" + number))))
+                .toList();
+    }
+
+    @Test
+    void theFirstOfACrowdWaitsUntilThereAreEnough() throws Exception {
+        for (Future<?> each : askInACrowd(gathering(LONG), Combiner.ENOUGH)) {
+            each.get(1, TimeUnit.MINUTES);
+        }
+        assertThat(calls).singleElement().asInstanceOf(LIST).hasSize(Combiner.ENOUGH);
+    }
+
+    @Test
+    void whoeverIsNotOfTheCrowdDoesNotWaitForIt() throws Exception {
+        Combiner<String, String> combiner = gathering(LONG);
+        List<Future<?>> _ = askInACrowd(combiner, 3);
+        Await.until("queued", LONG, () -> combiner.waiting() == 3);
+
+        assertThat(threads.submit(() -> combiner.ask("gateway")).get(1, TimeUnit.MINUTES))
+                .isEqualTo("gateway!");
+        assertThat(calls).singleElement().asInstanceOf(LIST).hasSize(4);
+    }
+
+    @Test
+    void theLastOfACrowdGoesOnAlone() throws Exception {
+        askInACrowd(gathering(Duration.ofMillis(1)), 1).getFirst().get(1, TimeUnit.MINUTES);
+
+        assertThat(calls).containsExactly(List.of("q0"));
     }
 
     @Test

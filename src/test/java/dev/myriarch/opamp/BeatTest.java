@@ -32,6 +32,15 @@ class BeatTest {
     }
 
     @Test
+    void askingMakesNoCrowd() {
+        for (int push = 0; push < 10 * Beat.CROWD; push++) {
+            assertThat(beat.isCrowded()).isFalse();
+        }
+        crowd();
+        assertThat(beat.isCrowded()).isTrue();
+    }
+
+    @Test
     void aCrowdWaitsForTheSameMoments() {
         crowd();
         for (int member = 0; member < 250; member++) {
