@@ -96,13 +96,12 @@ final class ConnectionPool implements AutoCloseable {
      */
     Lease acquire(boolean ofCaller) {
         if (!ofCaller) {
-            return acquire();
+            return lease(false);
         }
         takePermit(permitsOfCallers);
         boolean taken = false;
         try {
-            Lease lease = acquire();
-            lease.ofCaller = true;
+            Lease lease = lease(true);
             taken = true;
             return lease;
         } finally {
@@ -112,15 +111,15 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    private Lease acquire() {
+    private Lease lease(boolean ofCaller) {
         takePermit(permits);
         boolean taken = false;
         try {
-            Lease lease = fromIdle();
+            Lease lease = fromIdle(ofCaller);
             if (lease == null) {
                 lease = connect();
             }
-            lease.ofCaller = false;
+            lease.ofCaller = ofCaller;
             taken = true;
             return lease;
         } finally {
@@ -149,14 +148,27 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    private @Nullable Lease fromIdle() {
+    private @Nullable Lease fromIdle(boolean ofCaller) {
         while (true) {
-            Lease lease = idle.pollFirst();
+            Lease lease = takeIdle(ofCaller);
             if (lease == null || (isYoung(lease) && isAlive(lease))) {
                 return lease;
             }
             discard(lease);
         }
+    }
+
+    /**
+     * Rather one that did the same kind of work last time: a connection parses and plans a
+     * statement ten times before it keeps the plan, and that is most of what a page costs.
+     */
+    private @Nullable Lease takeIdle(boolean ofCaller) {
+        for (Lease lease : idle) {
+            if (lease.ofCaller == ofCaller && idle.removeFirstOccurrence(lease)) {
+                return lease;
+            }
+        }
+        return idle.pollFirst();
     }
 
     private static boolean isYoung(Lease lease) {

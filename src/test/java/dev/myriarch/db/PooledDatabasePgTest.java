@@ -389,6 +389,34 @@ class PooledDatabasePgTest {
         }
     }
 
+    @Test
+    void callersGetTheConnectionThatKnowsTheirStatements() throws Exception {
+        PoolOptions two = new PoolOptions(2, Duration.ofSeconds(30), Duration.ofSeconds(30), "two");
+        CountDownLatch taken = new CountDownLatch(1);
+        CountDownLatch release = new CountDownLatch(1);
+        try (PooledDatabase small = new PooledDatabase(test.url(), two);
+                ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<Boolean> agent =
+                    executor.submit(() -> small.inTransaction(_ -> await(taken, release)));
+            taken.await();
+            int ofCaller = small.<Integer, RuntimeException>forCaller(() -> backend(small));
+            release.countDown();
+            assertThat(agent.get()).isTrue();
+
+            assertThat(small.<Integer, RuntimeException>forCaller(() -> backend(small)))
+                    .isEqualTo(ofCaller);
+            assertThat(backend(small)).isNotEqualTo(ofCaller);
+        }
+    }
+
+    private static int backend(Jdbc jdbc) {
+        return jdbc.one(
+                        "SELECT pg_backend_pid() AS pid",
+                        Jdbc.Binder.NONE,
+                        row -> row.integer("pid"))
+                .orElseThrow();
+    }
+
     private static boolean await(CountDownLatch taken, CountDownLatch release) {
         taken.countDown();
         try {

@@ -168,8 +168,12 @@ public final class AgentHandlers {
     }
 
     private AgentBodies.Surroundings around(List<Agent> shown) {
+        return around(shown, others.newest().get());
+    }
+
+    private AgentBodies.Surroundings around(List<Agent> shown, Optional<SemanticVersion> newest) {
         return new AgentBodies.Surroundings(
-                others.newest().get(),
+                newest,
                 agents.standings(shown.stream().map(Agent::id).toList()),
                 others.explainer()::nearestFleet);
     }
@@ -207,7 +211,7 @@ public final class AgentHandlers {
                                         0,
                                         query.integer("limit"),
                                         query.integer("offset")));
-        return ApiResponse.json(AgentBodies.page(page, around(page.items())).toValue());
+        return ApiResponse.json(AgentBodies.page(page, around(page.items(), newest)).toValue());
     }
 
     /** An agent may have moved to a hidden fleet since the download began. */
