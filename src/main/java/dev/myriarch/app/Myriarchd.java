@@ -27,11 +27,13 @@ public final class Myriarchd {
                     AuditCommand.class,
                     SigningKeyCommand.class);
 
+    private static final int SPARE_CARRIERS = 2;
+
     private Myriarchd() {}
 
     /** Exit codes: 0 done, 1 the start failed, 2 wrong usage, 70 the server ended itself. */
     public static void main(String[] args) {
-        raiseParallelism();
+        tuneVirtualThreads();
         installLogManager();
         TlsWarmUp.startFor(args);
         LogSetup.configure(Level.INFO, new TextLogFormatter());
@@ -72,16 +74,15 @@ public final class Myriarchd {
         System.setProperty("java.util.logging.manager", StandingLogManager.class.getName());
     }
 
-    /**
-     * The scheduler of virtual threads has as many carrier threads as there are cores; with two of
-     * them, two handlers that compute would stall every other connection. It is read once, before
-     * the first virtual thread.
-     */
-    private static void raiseParallelism() {
-        String property = "jdk.virtualThreadScheduler.parallelism";
-        if (System.getProperty(property) == null) {
-            int carriers = Math.max(8, 4 * Runtime.getRuntime().availableProcessors());
-            System.setProperty(property, Integer.toString(carriers));
-        }
+    /** The JDK reads these once, before the first virtual thread. */
+    private static void tuneVirtualThreads() {
+        // With no more carriers than cores, two handlers that compute would stall every other
+        // connection. With many more, a crowd's threads keep waking and displacing each other.
+        int carriers = Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS;
+        System.getProperties()
+                .putIfAbsent("jdk.virtualThreadScheduler.parallelism", Integer.toString(carriers));
+        // Sockets are watched by threads of the system. By default a virtual thread does it, and
+        // each answer of the database queues twice behind a crowd.
+        System.getProperties().putIfAbsent("jdk.pollerMode", "1");
     }
 }

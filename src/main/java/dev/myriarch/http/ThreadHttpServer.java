@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Handlers run on virtual threads. As many of them as the scheduler has carriers can block in
  * native calls or compute before every connection stalls, so a program sets the system property
- * {@code jdk.virtualThreadScheduler.parallelism} to max(8, 4 x cores) before it starts its first
- * virtual thread, and keeps long computations and file I/O on a bounded pool of platform threads.
+ * {@code jdk.virtualThreadScheduler.parallelism} above the number of cores before its first virtual
+ * thread, and keeps long computations and file I/O on a bounded pool of platform threads.
  *
  * <p>Thread-safe.
  */
