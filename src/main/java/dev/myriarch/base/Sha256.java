@@ -7,6 +7,9 @@ import java.util.HexFormat;
 
 /** SHA-256 digests, as bytes and as 64 lower-case hex digits. */
 public final class Sha256 {
+    /** Never fed, only copied: to look for the provider takes longer than most digests. */
+    private static final MessageDigest EMPTY = lookUp();
+
     private Sha256() {}
 
     public static byte[] digest(byte[] content) {
@@ -24,6 +27,14 @@ public final class Sha256 {
 
     /** A fresh digest for content that arrives in pieces. */
     public static MessageDigest newDigest() {
+        try {
+            return (MessageDigest) EMPTY.clone();
+        } catch (CloneNotSupportedException otherProvider) {
+            return lookUp();
+        }
+    }
+
+    private static MessageDigest lookUp() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -1,6 +1,7 @@
 package dev.myriarch.redaction;
 
 import dev.myriarch.redaction.DescribedPlace.Handling;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -51,7 +52,7 @@ public final class ConfigPlace {
          */
         public static Optional<NamedPair> of(
                 Set<String> keys, Function<String, Optional<String>> text) {
-            if (VALUES.stream().noneMatch(keys::contains)) {
+            if (Collections.disjoint(keys, VALUES)) {
                 return Optional.empty();
             }
             return text.apply("key")

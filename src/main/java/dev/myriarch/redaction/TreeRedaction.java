@@ -48,14 +48,6 @@ final class TreeRedaction {
                 NamedPair.of(
                         entries.keySet(),
                         key -> Optional.ofNullable(entries.get(key)).flatMap(TreeRedaction::text));
-        String program =
-                PROGRAMS.stream()
-                        .flatMap(key ->
-                                Optional.ofNullable(entries.get(key))
-                                        .flatMap(TreeRedaction::text)
-                                        .stream())
-                        .findFirst()
-                        .orElse("");
         Map<String, Value> redacted = new LinkedHashMap<>();
         entries.forEach((key, entry) -> {
             boolean nested = entry instanceof Value.Mapping || entry instanceof Value.Sequence;
@@ -63,10 +55,19 @@ final class TreeRedaction {
             redacted.put(
                     isSpent(key) ? SecretRedactor.HIDDEN : redactor.redactMessage(key),
                     entry instanceof Value.Sequence(List<Value> elements)
-                            ? list(elements, below, program)
+                            ? list(elements, below, program(entries))
                             : redact(entry, below));
         });
         return new Value.Mapping(redacted);
+    }
+
+    private static String program(Map<String, Value> entries) {
+        for (String key : PROGRAMS) {
+            if (entries.get(key) instanceof Value.Text(String program)) {
+                return program;
+            }
+        }
+        return "";
     }
 
     /**

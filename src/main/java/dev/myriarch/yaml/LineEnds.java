@@ -70,6 +70,9 @@ final class LineEnds {
      * @param parsed what the parser made of it
      */
     String value(ScalarEvent event, String parsed) {
+        if (source.length == 0) {
+            return parsed;
+        }
         int start = index(event.getStartMark().orElse(null), 0);
         int end = index(event.getEndMark().orElse(null), start);
         boolean last = open && end == source.length && isBlock(event);

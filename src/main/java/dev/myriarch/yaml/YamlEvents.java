@@ -9,9 +9,10 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 /** The events of the parser; its failures become {@link YamlException}s with a position. */
 final class YamlEvents {
     private static final int SHOWN_MESSAGE_LENGTH = 200;
+    private static final Position START = new Position(1, 1);
 
     private final Iterator<Event> events;
-    private Position last = new Position(1, 1);
+    private Position last = START;
 
     YamlEvents(Iterator<Event> events) {
         this.events = events;
@@ -34,7 +35,7 @@ final class YamlEvents {
     }
 
     static Position position(Event event) {
-        return event.getStartMark().map(YamlEvents::position).orElse(new Position(1, 1));
+        return event.getStartMark().map(YamlEvents::position).orElse(START);
     }
 
     private static Position position(Mark mark) {

@@ -163,7 +163,9 @@ final class AgentRow {
     /** A JSON object of texts; what is not a text was never written and is left out. */
     static Map<String, String> texts(String json) {
         Map<String, String> texts = new LinkedHashMap<>();
-        if (Json.read(json) instanceof Value.Mapping(Map<String, Value> entries)) {
+        // Most agents have no labels, and a reader costs kilobytes.
+        if (!json.equals("{}")
+                && Json.read(json) instanceof Value.Mapping(Map<String, Value> entries)) {
             entries.forEach((key, value) -> {
                 if (value instanceof Value.Text(String text)) {
                     texts.put(key, text);
