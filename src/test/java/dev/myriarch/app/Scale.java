@@ -79,7 +79,7 @@ final class Scale implements Callable<Integer> {
             names = "--pace",
             paramLabel = "NUMBER",
             description =
-                    "Only about so many agents a second come or change in the whole fleet, so that the processors keep up: the replicas are filled one after the other, and rollouts have a maxConcurrent.")
+                    "Only so many agents a second come, so that the processors keep up. The replicas are filled one after the other; rollouts have a maxConcurrent, and are approved one after the other.")
     private Optional<Integer> pace = Optional.empty();
 
     @Option(

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
@@ -181,6 +182,17 @@ final class ScaleDatabase implements AutoCloseable {
                 "SELECT concat_ws(' ', status, 'in wave', current_wave, NULLIF(status_reason, '')) AS line FROM rollouts WHERE status NOT IN ('completed', 'superseded')",
                 Jdbc.Binder.NONE,
                 row -> row.text("line"));
+    }
+
+    /** A rollout that waits for an approval, once no other one runs. */
+    Optional<UUID> nextToApprove() {
+        return database.one(
+                """
+                SELECT id FROM rollouts WHERE status = 'waiting_approval'
+                  AND NOT EXISTS (SELECT FROM rollouts WHERE status = 'running') LIMIT 1
+                """,
+                Jdbc.Binder.NONE,
+                row -> row.uuid("id"));
     }
 
     Instant lastOffer() {

@@ -1,6 +1,7 @@
 package dev.myriarch.app;
 
 import dev.myriarch.app.ClusterUnderTest.Replica;
+import dev.myriarch.base.Value;
 import dev.myriarch.testing.ReleaseMirror;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,12 +47,11 @@ final class ScaleFleet implements AutoCloseable {
                     "-XX:TrimNativeHeapInterval=15000",
                     "--enable-native-access=ALL-UNNAMED");
 
-    private static final String WAVES =
-            "waves: [{name: few, percent: 1}, {name: some, percent: 10}, {name: all, percent: 100}],"
-                    + " healthWait: 1s, failureThreshold: {maxFailedPercent: 20}";
-
-    /** From the offer to a simulated agent until its rollout has verified it. */
-    private static final int SECONDS_OF_A_CHANGE = 7;
+    /**
+     * From the offer to a simulated agent until its rollout has verified it, and half as much
+     * again, because a change costs less than to enroll.
+     */
+    private static final int CHANGING_FOR_EACH_OF_PACE = 10;
 
     private final List<Integer> shares;
     private final boolean updaters;
@@ -89,7 +90,7 @@ final class ScaleFleet implements AutoCloseable {
         cluster.runWith(Stream.concat(SHIPPED.stream(), java.stream()).toList());
         // Replicas that share their processors would not get a whole wave done within its
         // applyTimeout.
-        cluster.policy(WAVES + (shares.size() > 2 ? ", maxConcurrent: 1000" : ""));
+        policy(shares.size() > 2 ? ", maxConcurrent: 1000" : "");
         cluster.fleets(fleets(""));
         addresses =
                 IntStream.range(0, shares.size())
@@ -99,13 +100,22 @@ final class ScaleFleet implements AutoCloseable {
         settings = settings(events.contains(ScaleEvent.FAILOVER));
     }
 
-    /** Lets only so many agents a second come or change; before {@link #begin}. */
+    /**
+     * Lets only so many agents a second come, and to one replica at a time: on two cores, six busy
+     * ones take each other's caches and need twice the CPU. Before {@link #begin}.
+     */
     void pace(int perSecond) {
         paced = true;
+        policy(", maxConcurrent: " + perSecond * CHANGING_FOR_EACH_OF_PACE);
+    }
+
+    private void policy(String more) {
         cluster.policy(
-                WAVES
-                        + ", maxConcurrent: "
-                        + Math.ceilDiv(perSecond * SECONDS_OF_A_CHANGE, shares.size()));
+                """
+                waves: [{name: few, percent: 1, requireApproval: %s}, {name: some, percent: 10},
+                  {name: all, percent: 100}], healthWait: 1s, failureThreshold: {maxFailedPercent: 20}%s\
+                """
+                        .formatted(paced, more));
     }
 
     /** Starts the replicas, from the classes of the build unless a packaged server is given. */
@@ -173,6 +183,9 @@ final class ScaleFleet implements AutoCloseable {
         all.put("MYRIARCH_DATABASE_STATEMENT_TIMEOUT", "15s");
 
         all.put("MYRIARCH_OPAMP_CONNECT_RATE_PER_IP", "100000");
+        // As behind a load balancer. Else the address has 500 places for handshakes, and whoever
+        // looks at pages is turned away with the agents.
+        all.put("MYRIARCH_SERVER_TRUSTED_PROXIES", "127.0.0.1/32");
         int most = shares.getLast() * (updaters ? 2 : 1);
         all.put("MYRIARCH_OPAMP_MAX_CONNECTIONS_PER_REPLICA", Integer.toString(most + 100));
         all.put("MYRIARCH_ARTIFACTS_SOURCE_BASE_URL", mirror.url());
@@ -328,6 +341,23 @@ final class ScaleFleet implements AutoCloseable {
         watch.until(what, this, condition);
     }
 
+    /** Where it is paced, somebody approves one region after the other meanwhile. */
+    private void awaitRollouts(String what, BooleanSupplier condition) {
+        await(
+                what,
+                () -> {
+                    if (paced) {
+                        database.nextToApprove().ifPresent(this::approve);
+                    }
+                    return condition.getAsBoolean();
+                });
+    }
+
+    private void approve(UUID rollout) {
+        String path = "/rollouts/%s/actions/approve".formatted(rollout);
+        Value _ = replicas.getFirst().api().answer(path, "{\"wave\": 0}");
+    }
+
     /** Lets it happen, and returns when everything is as it should be again. */
     void happens(ScaleEvent event) {
         switch (event) {
@@ -354,7 +384,7 @@ final class ScaleFleet implements AutoCloseable {
         changes++;
         cluster.change(changes + 1 + "s");
         Instant begin = Instant.now();
-        await("every agent has the change", () -> total("configsApplied") >= expected);
+        awaitRollouts("every agent has the change", () -> total("configsApplied") >= expected);
         watch.mark(
                 "seconds until all are offered it", Duration.between(begin, database.lastOffer()));
     }
@@ -393,7 +423,7 @@ final class ScaleFleet implements AutoCloseable {
                 fleets(
                         ", collector: {version: %s}, update: {executor: updater}"
                                 .formatted(VERSION)));
-        await("every host has the version", () -> hosts(VERSION) == agents());
+        awaitRollouts("every host has the version", () -> hosts(VERSION) == agents());
     }
 
     private long hosts(String version) {
