@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.myriarch.testing.TestRedactor;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SecretRedactorTest {
@@ -255,6 +257,39 @@ class SecretRedactorTest {
         // A gigabyte, if nobody counts.
         String config = "a: &a %s\nb: [%s]\n".formatted("x".repeat(1 << 20), "*a,".repeat(1 << 10));
         assertThat(REDACTOR.redactConfig(config).length()).isBetween(1 << 20, 1 << 24);
+    }
+
+    /** A message of some kilobytes has room for a hundred of these, each as a file. */
+    @Test
+    void whatIsMadeOfATextIsInProportionToIt() {
+        StringBuilder aliases = new StringBuilder("a0: &a0 " + "x".repeat(100));
+        for (int level = 1; level <= 5; level++) {
+            String below = "*a%d,".formatted(level - 1);
+            aliases.append(", a%1$d: &a%1$d [%2$s]".formatted(level, below.repeat(9)));
+        }
+        String deep = "{a: ".repeat(90) + "%s" + "}".repeat(90);
+        for (String text :
+                List.of(
+                        "{" + aliases + "}",
+                        "not: yaml: \nline: {" + aliases + "}",
+                        "{a: &a %s, b: [%s]}".formatted("x".repeat(2000), "*a,".repeat(500)),
+                        deep.formatted("[" + "1,".repeat(5000) + "]"),
+                        deep.formatted('"' + "x\\n".repeat(5000) + '"'))) {
+            assertThat(REDACTOR.redactConfig(text).length()).isLessThan(32 * text.length());
+        }
+    }
+
+    @Test
+    void aliasesAsPeopleUseThemAreResolved() {
+        String config =
+                """
+                exporters:
+                  otlp/0: &common {endpoint: "gateway.example.com:4317", retry_on_failure: {enabled: true}}
+                """
+                        + IntStream.range(1, 200)
+                                .mapToObj("  otlp/%d: *common\n"::formatted)
+                                .collect(Collectors.joining());
+        assertThat(REDACTOR.readConfig(config).tree()).isPresent();
     }
 
     @Test
