@@ -27,7 +27,8 @@ public final class Myriarchd {
                     AuditCommand.class,
                     SigningKeyCommand.class);
 
-    private static final int SPARE_CARRIERS = 2;
+    /** Checks of passwords take two, and handshakes of TLS one for each core. */
+    private static final int SPARE_CARRIERS = 4;
 
     private Myriarchd() {}
 
@@ -76,7 +77,7 @@ public final class Myriarchd {
 
     /** The JDK reads these once, before the first virtual thread. */
     private static void tuneVirtualThreads() {
-        // With no more carriers than cores, two handlers that compute would stall every other
+        // With no more carriers than cores, handlers that compute would stall every other
         // connection. With many more, a crowd's threads keep waking and displacing each other.
         int carriers = Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS;
         System.getProperties()

@@ -1,13 +1,15 @@
 package dev.myriarch.base;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
  * Lets few at a time do what may take many megabytes and keep a processor busy; others wait a
- * while. Thread-safe.
+ * while. The work runs on a thread of the system, which shares its processor, as a virtual thread
+ * would not. Scoped values stay behind. Thread-safe.
  */
 public final class Turns {
     private final Semaphore free;
@@ -36,9 +38,32 @@ public final class Turns {
             throw new MyriarchException(ErrorCode.UNAVAILABLE, "the server is stopping");
         }
         try {
-            return work.get();
+            return onOwnThread(work);
         } finally {
             free.release();
+        }
+    }
+
+    /** How many wait for a turn. */
+    public int waiting() {
+        return free.getQueueLength();
+    }
+
+    private static <T> T onOwnThread(Supplier<T> work) {
+        CompletableFuture<Supplier<T>> outcome = new CompletableFuture<>();
+        Thread.ofPlatform().name("turn").daemon().start(() -> outcome.complete(attempt(work)));
+        return outcome.join().get();
+    }
+
+    /** Gives what the work gave, or throws what it threw. */
+    private static <T> Supplier<T> attempt(Supplier<T> work) {
+        try {
+            T result = work.get();
+            return () -> result;
+        } catch (RuntimeException | Error failure) {
+            return () -> {
+                throw failure;
+            };
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.myriarch.opamp;
 
 import com.google.protobuf.ByteString;
 import dev.myriarch.base.LogContext;
+import dev.myriarch.base.MyriarchException;
 import dev.myriarch.base.UuidV7;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.DisconnectCause;
@@ -101,8 +102,13 @@ final class Conversation {
      * @return the reply to the last one
      */
     Reply receive(List<AgentToServer> burst) {
-        List<AgentMessage> messages =
-                burst.stream().flatMap(wire -> mapper.map(wire).stream()).toList();
+        List<AgentMessage> messages;
+        try {
+            messages = burst.stream().flatMap(wire -> mapper.map(wire).stream()).toList();
+        } catch (MyriarchException busy) {
+            manager.failures().warn("large reports", "one found no turn to be read", busy);
+            return new Reply.Answer(Answers.unavailable(burst.getFirst().getInstanceUid(), RETRY));
+        }
         if (messages.isEmpty()) {
             return new Reply.Answer(
                     Answers.badRequest(

@@ -23,11 +23,15 @@ final class EffectiveConfigs {
     private static final int MAX_CONTENT_TYPE = 128;
     private static final String YAML = "text/yaml";
 
+    /** Of the limit for a report, so many times may its files take once they are redacted. */
+    private static final int GROWTH = 4;
+
     /** More than a replica has. */
     private static final int MOST_AGENTS = 50_000;
 
     private final SecretRedactor redactor;
     private final long maxBytes;
+    private final LargeReports largeReports;
     private final Map<AgentId, LastReport> lastReports = new ConcurrentHashMap<>();
 
     /**
@@ -36,13 +40,18 @@ final class EffectiveConfigs {
      */
     private record LastReport(byte[] digest, ConfigHash hash) {}
 
-    EffectiveConfigs(SecretRedactor redactor, long maxBytes) {
+    EffectiveConfigs(SecretRedactor redactor, long maxBytes, LargeReports largeReports) {
+        this.largeReports = largeReports;
         this.redactor = redactor;
         this.maxBytes = maxBytes;
     }
 
-    /** An empty body is no report: the supervisor sends one before its collector has started. */
-    Optional<EffectiveConfigReport> read(AgentId agent, EffectiveConfig config) {
+    /**
+     * An empty body is no report: the supervisor sends one before its collector has started.
+     *
+     * @param isLarge of its message; the body of a repeat is made later, and needs a turn then
+     */
+    Optional<EffectiveConfigReport> read(AgentId agent, EffectiveConfig config, boolean isLarge) {
         Map<String, AgentConfigFile> files = new TreeMap<>(config.getConfigMap().getConfigMapMap());
         files.values().removeIf(file -> file.getBody().isEmpty());
         long size = files.values().stream().mapToLong(file -> file.getBody().size()).sum();
@@ -57,7 +66,7 @@ final class EffectiveConfigs {
             return Optional.of(
                     new EffectiveConfigReport(
                             last.hash(),
-                            () -> body(redacted(files)),
+                            () -> largeReports.read(isLarge, () -> body(redacted(files))),
                             contentType,
                             Optional.empty()));
         }
@@ -82,14 +91,18 @@ final class EffectiveConfigs {
             return redacted(files.values().iterator().next());
         }
         StringBuilder text = new StringBuilder();
-        files.forEach((name, file) -> {
-            String comment = redactor.redactMessage(name).replaceAll("\\p{Cntrl}", " ");
+        for (Map.Entry<String, AgentConfigFile> file : files.entrySet()) {
+            if (text.length() > GROWTH * maxBytes) {
+                text.append("--- # the other files are left out: too large\n");
+                break;
+            }
+            String comment = redactor.redactMessage(file.getKey()).replaceAll("\\p{Cntrl}", " ");
             text.append("--- # ").append(comment).append('\n');
-            text.append(redacted(file).text());
+            text.append(redacted(file.getValue()).text());
             if (text.charAt(text.length() - 1) != '\n') {
                 text.append('\n');
             }
-        });
+        }
         return new SecretRedactor.Redacted(text.toString(), Optional.empty());
     }
 

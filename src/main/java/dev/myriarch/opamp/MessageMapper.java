@@ -30,15 +30,22 @@ final class MessageMapper {
     private static final int MAX_COMPONENT_NAME = 128;
 
     private final SecretRedactor redactor;
+    private final LargeReports largeReports = new LargeReports();
     private final EffectiveConfigs effectiveConfigs;
 
     MessageMapper(SecretRedactor redactor, long maxEffectiveConfigBytes) {
         this.redactor = redactor;
-        this.effectiveConfigs = new EffectiveConfigs(redactor, maxEffectiveConfigBytes);
+        this.effectiveConfigs =
+                new EffectiveConfigs(redactor, maxEffectiveConfigBytes, largeReports);
     }
 
-    /** Empty when the instance UID is not 16 bytes, or all of them are zero. */
+    /**
+     * Empty when the instance UID is not 16 bytes, or all of them are zero.
+     *
+     * @throws dev.myriarch.base.MyriarchException when it is large, and others take too long
+     */
     Optional<AgentMessage> map(AgentToServer message) {
+        boolean isLarge = LargeReports.isLarge(message);
         return id(message.getInstanceUid())
                 .map(id ->
                         new AgentMessage(
@@ -50,7 +57,7 @@ final class MessageMapper {
                                         AgentToServerFlags
                                                 .AgentToServerFlags_RequestInstanceUid_VALUE),
                                 message.hasAgentDisconnect(),
-                                report(id, message)));
+                                largeReports.read(isLarge, () -> report(id, message, isLarge))));
     }
 
     static Optional<AgentId> id(ByteString uid) {
@@ -62,7 +69,7 @@ final class MessageMapper {
                 : Optional.empty();
     }
 
-    private Report report(AgentId id, AgentToServer message) {
+    private Report report(AgentId id, AgentToServer message, boolean isLarge) {
         return new Report(
                 message.hasAgentDescription()
                         ? Optional.of(
@@ -78,7 +85,7 @@ final class MessageMapper {
                         : Optional.empty(),
                 message.hasHealth() ? Optional.of(health(message)) : Optional.empty(),
                 message.hasEffectiveConfig()
-                        ? effectiveConfigs.read(id, message.getEffectiveConfig())
+                        ? effectiveConfigs.read(id, message.getEffectiveConfig(), isLarge)
                         : Optional.empty(),
                 message.hasRemoteConfigStatus() ? remoteConfig(message) : Optional.empty(),
                 message.hasAvailableComponents()

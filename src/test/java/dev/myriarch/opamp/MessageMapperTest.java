@@ -15,8 +15,14 @@ import dev.myriarch.opamp.proto.RemoteConfigStatuses;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.TestRedactor;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MessageMapperTest {
@@ -145,6 +151,45 @@ class MessageMapperTest {
                         .orElseThrow();
         assertThat(new String(stored.body().get(), StandardCharsets.UTF_8))
                 .isEqualTo("--- # a \nz: 2\n--- # b\nx: 1\n");
+    }
+
+    @Test
+    void filesThatGrowAreCutOffTogether() {
+        String grows = "a: &a %s\nb: [%s]".formatted("x".repeat(40), "*a,".repeat(15));
+        Map<String, String> files = new TreeMap<>();
+        IntStream.range(0, 1000 / grows.length()).forEach(file -> files.put("f" + file, grows));
+
+        byte[] body = report(effective(files)).effectiveConfig().orElseThrow().body().get();
+
+        assertThat(new String(body, StandardCharsets.UTF_8))
+                .hasSizeLessThan(6000)
+                .endsWith("the other files are left out: too large\n");
+    }
+
+    @Test
+    void whatTakesLongToSearchForSecretsIsLarge() {
+        String much = "x".repeat(LargeReports.LARGE);
+        AgentToServer.Builder health = message();
+        health.getHealthBuilder().setLastError(much);
+
+        assertThat(
+                        List.of(
+                                health,
+                                effective(Map.of("", "a: " + much)),
+                                effective(Map.of("", "a: &a x\nb: *a"))))
+                .allMatch(each -> LargeReports.isLarge(each.build()));
+        assertThat(LargeReports.isLarge(effective(Map.of("", "include: [/log/*]")).build()))
+                .isFalse();
+    }
+
+    @Test
+    void aLargeReportTakesNoCarrierOfVirtualThreads() throws Exception {
+        LargeReports reports = new LargeReports();
+        Supplier<Boolean> isVirtual = () -> Thread.currentThread().isVirtual();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.submit(() -> reports.read(true, isVirtual)).get()).isFalse();
+            assertThat(threads.submit(() -> reports.read(false, isVirtual)).get()).isTrue();
+        }
     }
 
     @Test

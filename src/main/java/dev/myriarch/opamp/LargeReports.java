@@ -1,0 +1,52 @@
+package dev.myriarch.opamp;
+
+import com.google.protobuf.ByteString;
+import dev.myriarch.base.Turns;
+import dev.myriarch.opamp.proto.AgentConfigFile;
+import dev.myriarch.opamp.proto.AgentToServer;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * Keeps large reports off the carriers of virtual threads. Looking for secrets in a hostile
+ * megabyte takes seconds, and nothing interrupts a virtual thread that computes: a few such reports
+ * would stall all other agents, the probes and the leader's lease. Thread-safe.
+ */
+final class LargeReports {
+    /** More than a supervisor usually sends at once. */
+    static final int LARGE = 16 << 10;
+
+    /** From so many on, those who wait for a turn leave their places to others. */
+    private static final int LONG_LINE = Backlog.MOST / 4;
+
+    private final Turns turns =
+            new Turns(Runtime.getRuntime().availableProcessors(), Duration.ofSeconds(30));
+
+    /** The names of components are not searched for secrets. Aliases make a small text large. */
+    static boolean isLarge(AgentToServer message) {
+        int searched =
+                message.getSerializedSize() - message.getAvailableComponents().getSerializedSize();
+        return searched > LARGE
+                || message.getEffectiveConfig().getConfigMap().getConfigMapMap().values().stream()
+                        .map(AgentConfigFile::getBody)
+                        .anyMatch(LargeReports::mayHaveAliases);
+    }
+
+    private static boolean mayHaveAliases(ByteString body) {
+        String text = body.toStringUtf8();
+        return text.indexOf('&') >= 0 && text.indexOf('*') >= 0;
+    }
+
+    /**
+     * @throws dev.myriarch.base.MyriarchException when others take too long
+     */
+    <T> T read(boolean isLarge, Supplier<T> reading) {
+        if (!isLarge) {
+            return reading.get();
+        }
+        if (turns.waiting() >= LONG_LINE) {
+            Workplaces.stepAside();
+        }
+        return turns.take(reading);
+    }
+}
