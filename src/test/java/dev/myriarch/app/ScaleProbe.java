@@ -36,6 +36,7 @@ final class ScaleProbe implements AutoCloseable {
     private final List<URI> replicas;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, List<Double>> times = new TreeMap<>();
+    private final Map<String, List<Double>> ofReplicas = new TreeMap<>();
     private final Thread thread;
     private int failures;
 
@@ -80,13 +81,17 @@ final class ScaleProbe implements AutoCloseable {
         lock.lock();
         try {
             failures += answered ? 0 : 1;
+            ofReplicas.computeIfAbsent(address.getAuthority(), _ -> new ArrayList<>()).add(millis);
             times.computeIfAbsent(page, _ -> new ArrayList<>()).add(millis);
         } finally {
             lock.unlock();
         }
     }
 
-    /** Median and 99th percentile of each page, in milliseconds, and the failures. */
+    /**
+     * Median and 99th percentile of each page, in milliseconds, the slowest request, and the
+     * failures.
+     */
     Map<String, Double> figures() {
         Map<String, Double> slowest = new LinkedHashMap<>();
         lock.lock();
@@ -94,16 +99,24 @@ final class ScaleProbe implements AutoCloseable {
             times.forEach((page, all) -> {
                 List<Double> sorted = all.stream().sorted().toList();
                 slowest.put(page + ", median in ms", sorted.get(sorted.size() / 2));
-                slowest.put(
-                        page + ", p99 in ms",
-                        sorted.get((int) Math.ceil(sorted.size() * 0.99) - 1));
+                slowest.put(page + ", p99 in ms", p99(all));
             });
+            // Idle replicas must not hide a busy one.
+            slowest.put(
+                    "all pages of the slowest replica, p99 in ms",
+                    ofReplicas.values().stream().map(ScaleProbe::p99).reduce(0.0, Math::max));
+            slowest.put(
+                    "the slowest request, ms",
+                    times.values().stream().flatMap(List::stream).reduce(0.0, Math::max));
             slowest.put("requests that failed", (double) failures);
-
         } finally {
             lock.unlock();
         }
         return slowest;
+    }
+
+    private static double p99(List<Double> times) {
+        return times.stream().sorted().toList().get((int) Math.ceil(times.size() * 0.99) - 1);
     }
 
     @Override
