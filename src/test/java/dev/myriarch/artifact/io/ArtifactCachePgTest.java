@@ -246,6 +246,8 @@ final class ArtifactCachePgTest {
         mirror.put(ASSET, good, VERSION);
 
         assertThat(content(replica, ready(replica, LINUX))).contains(Sha256.hex(good));
+        // The result is counted after the file can be had.
+        Await.until("it is counted", SOON, () -> results.contains("ready"));
         assertThat(results).hasSize(11).endsWith("ready");
     }
 
