@@ -2,11 +2,10 @@ package dev.myriarch.app;
 
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
+import dev.myriarch.base.OwnThread;
 import java.io.IOException;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -41,13 +40,19 @@ final class OwnThreadFilter extends Filter {
                             .name("page-", 1)
                             .daemon()
                             .inheritInheritableThreadLocals(false)
-                            .factory());
+                            .factory(),
+                    new ThreadPoolExecutor.CallerRunsPolicy());
 
     @Override
     public void doFilter(HttpExchange exchange, Chain chain) throws IOException {
-        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        if (isPage(exchange) && start(() -> outcome.complete(answer(exchange, chain)))) {
-            outcome.join().rethrow();
+        if (isPage(exchange)) {
+            boolean _ =
+                    OwnThread.call(
+                            threads,
+                            () -> {
+                                chain.doFilter(exchange);
+                                return true;
+                            });
         } else {
             chain.doFilter(exchange);
         }
@@ -56,32 +61,6 @@ final class OwnThreadFilter extends Filter {
     private static boolean isPage(HttpExchange exchange) {
         return exchange.getRequestMethod().equals("GET")
                 && PAGES.contains(exchange.getRequestURI().getRawPath());
-    }
-
-    private boolean start(Runnable work) {
-        try {
-            threads.execute(work);
-            return true;
-        } catch (RejectedExecutionException allTaken) {
-            return false;
-        }
-    }
-
-    /** Throws what the chain threw, if anything. */
-    @FunctionalInterface
-    private interface Outcome {
-        void rethrow() throws IOException;
-    }
-
-    private static Outcome answer(HttpExchange exchange, Chain chain) {
-        try {
-            chain.doFilter(exchange);
-            return () -> {};
-        } catch (IOException | RuntimeException | Error failure) {
-            return () -> {
-                throw failure;
-            };
-        }
     }
 
     @Override

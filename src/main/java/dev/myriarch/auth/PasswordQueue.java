@@ -1,5 +1,6 @@
 package dev.myriarch.auth;
 
+import dev.myriarch.base.OwnThread;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -47,7 +48,7 @@ final class PasswordQueue {
             return Optional.empty();
         }
         try {
-            return Optional.of(comparison.getAsBoolean());
+            return Optional.of(OwnThread.call("password", comparison::getAsBoolean));
         } finally {
             places.release();
         }

@@ -48,14 +48,24 @@ public final class LogContext {
      */
     public static <R, X extends Throwable> R call(
             Field field, Object value, ScopedValue.CallableOp<? extends R, X> work) throws X {
-        Bound outer = INNERMOST.isBound() ? INNERMOST.get() : new Bound.Nothing();
-        return ScopedValue.where(INNERMOST, new Bound.Value(field, value, outer)).call(work);
+        return ScopedValue.where(INNERMOST, new Bound.Value(field, value, innermost())).call(work);
+    }
+
+    /** The work with the fields of this thread, for another one that does it in its place. */
+    static <R, X extends Throwable> ScopedValue.CallableOp<R, X> carry(
+            ScopedValue.CallableOp<R, X> work) {
+        Bound fields = innermost();
+        return () -> ScopedValue.where(INNERMOST, fields).call(work);
+    }
+
+    private static Bound innermost() {
+        return INNERMOST.isBound() ? INNERMOST.get() : new Bound.Nothing();
     }
 
     /** The fields of the running work, in the order of {@link Field}; empty outside of any. */
     public static Map<Field, String> current() {
         Map<Field, String> fields = new EnumMap<>(Field.class);
-        Bound bound = INNERMOST.isBound() ? INNERMOST.get() : new Bound.Nothing();
+        Bound bound = innermost();
         while (bound instanceof Bound.Value(Field field, Object value, Bound outer)) {
             fields.putIfAbsent(field, value.toString());
             bound = outer;

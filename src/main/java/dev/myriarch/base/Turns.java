@@ -1,15 +1,13 @@
 package dev.myriarch.base;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
  * Lets few at a time do what may take many megabytes and keep a processor busy; others wait a
- * while. The work runs on a thread of the system, which shares its processor, as a virtual thread
- * would not. Scoped values stay behind. Thread-safe.
+ * while. The work runs on its {@link OwnThread}. Thread-safe.
  */
 public final class Turns {
     private final Semaphore free;
@@ -38,7 +36,7 @@ public final class Turns {
             throw new MyriarchException(ErrorCode.UNAVAILABLE, "the server is stopping");
         }
         try {
-            return onOwnThread(work);
+            return OwnThread.call("turn", work::get);
         } finally {
             free.release();
         }
@@ -47,23 +45,5 @@ public final class Turns {
     /** How many wait for a turn. */
     public int waiting() {
         return free.getQueueLength();
-    }
-
-    private static <T> T onOwnThread(Supplier<T> work) {
-        CompletableFuture<Supplier<T>> outcome = new CompletableFuture<>();
-        Thread.ofPlatform().name("turn").daemon().start(() -> outcome.complete(attempt(work)));
-        return outcome.join().get();
-    }
-
-    /** Gives what the work gave, or throws what it threw. */
-    private static <T> Supplier<T> attempt(Supplier<T> work) {
-        try {
-            T result = work.get();
-            return () -> result;
-        } catch (RuntimeException | Error failure) {
-            return () -> {
-                throw failure;
-            };
-        }
     }
 }

@@ -35,6 +35,15 @@ final class PasswordQueueTest {
         }
     }
 
+    @Test
+    void aComparisonTakesNoCarrierOfVirtualThreads() throws Exception {
+        FutureTask<Optional<Boolean>> isVirtual =
+                new FutureTask<>(
+                        () -> queue.compare("desk", () -> Thread.currentThread().isVirtual()));
+        Thread.ofVirtual().start(isVirtual);
+        assertThat(isVirtual.get()).contains(false);
+    }
+
     private static boolean slow(CountDownLatch comparing, CountDownLatch end) {
         comparing.countDown();
         try {
