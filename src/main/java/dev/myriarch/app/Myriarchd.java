@@ -27,14 +27,11 @@ public final class Myriarchd {
                     AuditCommand.class,
                     SigningKeyCommand.class);
 
-    /** Checks of passwords take two, and handshakes of TLS one for each core. */
-    private static final int SPARE_CARRIERS = 4;
-
     private Myriarchd() {}
 
     /** Exit codes: 0 done, 1 the start failed, 2 wrong usage, 70 the server ended itself. */
     public static void main(String[] args) {
-        tuneVirtualThreads();
+        Carriers.start();
         installLogManager();
         TlsWarmUp.startFor(args);
         LogSetup.configure(Level.INFO, new TextLogFormatter());
@@ -73,17 +70,5 @@ public final class Myriarchd {
     /** Before anything is logged: the JDK looks once, when its own manager is initialized. */
     private static void installLogManager() {
         System.setProperty("java.util.logging.manager", StandingLogManager.class.getName());
-    }
-
-    /** The JDK reads these once, before the first virtual thread. */
-    private static void tuneVirtualThreads() {
-        // With no more carriers than cores, handlers that compute would stall every other
-        // connection. With many more, a crowd's threads keep waking and displacing each other.
-        int carriers = Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS;
-        System.getProperties()
-                .putIfAbsent("jdk.virtualThreadScheduler.parallelism", Integer.toString(carriers));
-        // Sockets are watched by threads of the system. By default a virtual thread does it, and
-        // each answer of the database queues twice behind a crowd.
-        System.getProperties().putIfAbsent("jdk.pollerMode", "1");
     }
 }

@@ -1,0 +1,77 @@
+package dev.myriarch.app;
+
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import jdk.management.VirtualThreadSchedulerMXBean;
+
+/**
+ * How many threads of the system carry the virtual ones. There are some more than cores, so that a
+ * few handlers that compute do not stall every other connection. While Java compiles, the spare
+ * ones rest: they would leave the compiler a quarter of a core, and the first thousands of agents
+ * would run in the interpreter at twice the cost.
+ */
+final class Carriers {
+    private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
+
+    /** With many more, a crowd's threads keep waking and displacing each other. */
+    private static final int SPARE = 4;
+
+    static final Duration LOOK = Duration.ofMillis(200);
+
+    /** A crowd comes in beats, and the compiler pauses between them. */
+    private static final int QUIET_LOOKS = 5;
+
+    private final int cores;
+    private int quietLooks;
+
+    Carriers(int cores) {
+        this.cores = cores;
+    }
+
+    /** Before the first virtual thread. Whoever names a number keeps it. */
+    static void start() {
+        // Sockets are watched by threads of the system. By default a virtual thread does it, and
+        // each answer of the database queues twice behind a crowd.
+        System.getProperties().putIfAbsent("jdk.pollerMode", "1");
+        Carriers carriers = new Carriers(Runtime.getRuntime().availableProcessors());
+        String most = Integer.toString(carriers.most());
+        if (System.getProperties().putIfAbsent(PARALLELISM, most) == null) {
+            Thread.ofPlatform().name("carriers").daemon().start(carriers::follow);
+        }
+    }
+
+    private int most() {
+        return cores + SPARE;
+    }
+
+    /**
+     * How many there shall be until the next look.
+     *
+     * @param compiling how long the compilers worked since the last one
+     */
+    int after(Duration compiling) {
+        boolean isBusy = compiling.compareTo(LOOK.dividedBy(4)) >= 0;
+        quietLooks = isBusy ? 0 : Math.min(quietLooks + 1, QUIET_LOOKS);
+        return quietLooks == QUIET_LOOKS ? most() : Math.max(2, cores);
+    }
+
+    private void follow() {
+        // Commands that are over at once are spared the classes of these beans.
+        LockSupport.parkNanos(LOOK.multipliedBy(QUIET_LOOKS).toNanos());
+        CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
+        if (compilers == null || !compilers.isCompilationTimeMonitoringSupported()) {
+            return;
+        }
+        VirtualThreadSchedulerMXBean scheduler =
+                ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+        long before = 0;
+        while (true) {
+            long millis = compilers.getTotalCompilationTime();
+            scheduler.setParallelism(after(Duration.ofMillis(millis - before)));
+            before = millis;
+            LockSupport.parkNanos(LOOK.toNanos());
+        }
+    }
+}
