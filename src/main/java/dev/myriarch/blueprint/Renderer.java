@@ -9,7 +9,9 @@ import dev.myriarch.template.TemplateException;
 import dev.myriarch.yaml.CanonicalYaml;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,7 +24,13 @@ public final class Renderer {
     public static final int MAX_BYTES = 1 << 20;
 
     private final BlueprintLibrary library;
-    private final RenderMemory memory = new RenderMemory();
+    private final Map<String, AgentInputs> inputs = new ConcurrentHashMap<>();
+
+    /** A template may fail because its time was over, and succeed the next time. */
+    private final RenderMemory<RenderRequest> byRequest = new RenderMemory<>(_ -> false);
+
+    /** Requests that differ may still come to one tree, which is checked and written once. */
+    private final RenderMemory<EvaluatedTree> byTree = new RenderMemory<>(EvaluatedTree::isSmall);
 
     public Renderer(BlueprintLibrary library) {
         this.library = library;
@@ -30,7 +38,18 @@ public final class Renderer {
 
     /** Renders one configuration; with any error there is none. */
     public RenderResult render(RenderRequest request) {
-        return run(request, () -> false).result();
+        return shareable(request)
+                .map(shared -> byRequest.find(shared, () -> render(shared, () -> false)))
+                .orElseGet(() -> render(request, () -> false));
+    }
+
+    /** What somebody typed in for a preview is not kept. */
+    private Optional<RenderRequest> shareable(RenderRequest request) {
+        return library.chain(request.blueprint())
+                .filter(_ -> request.overrides().isEmpty())
+                .map(chain ->
+                        inputs.computeIfAbsent(request.blueprint(), _ -> AgentInputs.of(chain)))
+                .flatMap(read -> read.narrow(request));
     }
 
     /**
@@ -130,8 +149,8 @@ public final class Renderer {
     }
 
     private Run finish(Steps steps, RenderRequest.AgentContext agent, List<Finding> findings) {
-        RenderMemory.Key key =
-                new RenderMemory.Key(
+        EvaluatedTree key =
+                new EvaluatedTree(
                         steps.chain(),
                         steps.layers(),
                         steps.parameters().sources(),
@@ -139,13 +158,13 @@ public final class Renderer {
                         agent.components(),
                         agent.collectorVersion(),
                         findings);
-        RenderResult result = memory.find(key, () -> check(steps, key, findings));
+        RenderResult result = byTree.find(key, () -> check(steps, key, findings));
         return new Run(
                 result,
                 result instanceof RenderResult.Rendered ? Optional.of(steps) : Optional.empty());
     }
 
-    private static RenderResult check(Steps steps, RenderMemory.Key key, List<Finding> findings) {
+    private static RenderResult check(Steps steps, EvaluatedTree key, List<Finding> findings) {
         MapNode tree = steps.evaluated();
         findings.addAll(
                 CollectorConfig.check(
