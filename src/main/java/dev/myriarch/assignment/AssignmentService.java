@@ -37,7 +37,10 @@ import java.util.function.Function;
 public final class AssignmentService implements AgentAssigner {
     private static final int ATTEMPTS = 3;
     private static final int CHUNK = 100;
-    private static final int WORKERS = 4;
+
+    /** Each keeps a core busy, here or in the database, and agents and pages need theirs too. */
+    private static final int WORKERS =
+            Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
 
     private final ActiveSnapshot snapshot;
     private final Stores stores;
