@@ -33,8 +33,14 @@ final class LargeReports {
     }
 
     private static boolean mayHaveAliases(ByteString body) {
-        String text = body.toStringUtf8();
-        return text.indexOf('&') >= 0 && text.indexOf('*') >= 0;
+        boolean anchor = false;
+        boolean alias = false;
+        for (int i = 0; i < body.size(); i++) {
+            byte next = body.byteAt(i);
+            anchor |= next == '&';
+            alias |= next == '*';
+        }
+        return anchor && alias;
     }
 
     /**

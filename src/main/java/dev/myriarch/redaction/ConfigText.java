@@ -1,6 +1,7 @@
 package dev.myriarch.redaction;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.yaml.LineEnds;
 import dev.myriarch.yaml.YamlException;
 import dev.myriarch.yaml.YamlLimits;
 import dev.myriarch.yaml.YamlNode;
@@ -25,8 +26,6 @@ public final class ConfigText {
     private static final int LATER_GROWTH = 4;
 
     private static final int SHORT = 8 << 10;
-
-    private static final String LINE_ENDS = "\n\r\u0085\u2028\u2029";
 
     private ConfigText() {}
 
@@ -97,8 +96,7 @@ public final class ConfigText {
     private static long written(String text, int indent) {
         long length = text.length();
         for (int at = 0; at < text.length(); at++) {
-            char c = text.charAt(at);
-            if ((c < ' ' || c > '~') && LINE_ENDS.indexOf(c) >= 0) {
+            if (LineEnds.isLineEnd(text.charAt(at))) {
                 length += indent;
             }
         }

@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
  * that of a block scalar at the end of a file without a last line end, which the parser adds.
  * Immutable.
  */
-final class LineEnds {
+public final class LineEnds {
     private static final char NEXT_LINE = '\u0085';
     private static final char LINE_SEPARATOR = '\u2028';
     private static final char PARAGRAPH_SEPARATOR = '\u2029';
@@ -60,7 +60,7 @@ final class LineEnds {
         return c == LINE_SEPARATOR || c == PARAGRAPH_SEPARATOR;
     }
 
-    static boolean isLineEnd(int c) {
+    public static boolean isLineEnd(int c) {
         return c == '\n' || c == '\r' || c == NEXT_LINE || isKept(c);
     }
 
