@@ -183,6 +183,10 @@ final class Scale implements Callable<Integer> {
             say("also in " + json);
         }
         System.out.print(report.summary());
+        if (!report.failures().isEmpty()) {
+            report.failures().forEach(failure -> System.out.println("\nFailed: " + failure));
+            return 1;
+        }
         System.out.println(
                 "\nPassed: after each event every collector was well and every rollout complete.");
         return 0;

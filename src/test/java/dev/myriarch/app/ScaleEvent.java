@@ -25,6 +25,11 @@ enum ScaleEvent {
         return text;
     }
 
+    /** Whether pages go unanswered for a while, because something that they need is killed. */
+    boolean losesRequests() {
+        return this == REPLICA_DIES || this == FAILOVER;
+    }
+
     String option() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

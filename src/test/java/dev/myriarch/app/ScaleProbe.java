@@ -16,6 +16,8 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Somebody who looks at pages all the time, until it is closed, and takes the time of each. */
 final class ScaleProbe implements AutoCloseable {
+    static final String FAILED = "requests that failed";
+
     private static final Map<String, String> PAGES =
             Map.of(
                     "agent list",
@@ -97,26 +99,27 @@ final class ScaleProbe implements AutoCloseable {
         lock.lock();
         try {
             times.forEach((page, all) -> {
-                List<Double> sorted = all.stream().sorted().toList();
-                slowest.put(page + ", median in ms", sorted.get(sorted.size() / 2));
-                slowest.put(page + ", p99 in ms", p99(all));
+                slowest.put(page + ", median in ms", percentile(all, 0.5));
+                slowest.put(page + ", p99 in ms", percentile(all, 0.99));
             });
             // Idle replicas must not hide a busy one.
             slowest.put(
                     "all pages of the slowest replica, p99 in ms",
-                    ofReplicas.values().stream().map(ScaleProbe::p99).reduce(0.0, Math::max));
+                    ofReplicas.values().stream()
+                            .map(all -> percentile(all, 0.99))
+                            .reduce(0.0, Math::max));
             slowest.put(
                     "the slowest request, ms",
                     times.values().stream().flatMap(List::stream).reduce(0.0, Math::max));
-            slowest.put("requests that failed", (double) failures);
+            slowest.put(FAILED, (double) failures);
         } finally {
             lock.unlock();
         }
         return slowest;
     }
 
-    private static double p99(List<Double> times) {
-        return times.stream().sorted().toList().get((int) Math.ceil(times.size() * 0.99) - 1);
+    private static double percentile(List<Double> times, double share) {
+        return times.stream().sorted().toList().get((int) Math.ceil(times.size() * share) - 1);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.myriarch.app;
 
 import dev.myriarch.base.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The figures of fleets of several sizes, by phase. */
 final class ScaleReport {
@@ -67,6 +69,26 @@ final class ScaleReport {
             text.append('\n');
         });
         return text.toString();
+    }
+
+    /** The phases in which a page was not answered although everything ran. */
+    List<String> failures() {
+        List<String> excused =
+                Stream.of(ScaleEvent.values())
+                        .filter(ScaleEvent::losesRequests)
+                        .map(ScaleEvent::text)
+                        .toList();
+        List<String> failures = new ArrayList<>();
+        fleets.forEach((agents, phases) ->
+                phases.forEach((phase, figures) -> {
+                    long failed = figures.getOrDefault(ScaleProbe.FAILED, 0.0).longValue();
+                    if (failed > 0 && !excused.contains(phase)) {
+                        failures.add(
+                                "%d agents, %s: %s: %d"
+                                        .formatted(agents, phase, ScaleProbe.FAILED, failed));
+                    }
+                }));
+        return failures;
     }
 
     private static double highest(Map<String, Map<String, Double>> phases, String ending) {
