@@ -177,10 +177,10 @@ class SupervisorScenarioTest {
 
         Value copy = awaitAgent("duplicate", "in sync", SupervisorScenarioTest::settled);
         assertThat(id(copy)).isNotEqualTo(id(original));
-        Await.until(
-                "the collector runs under the new identity",
-                SOON,
-                () -> effective(copy).contains("instance_uid: " + id(copy)));
+        awaitAgent(
+                "duplicate",
+                "running under its new identity",
+                agent -> effective(agent).contains("instance_uid: " + id(copy)));
         awaitEvent("original", "warning", "host duplicate claims the instance UID of original");
         Value after = awaitAgent("original", "still there", SupervisorScenarioTest::settled);
         assertThat(id(after)).isEqualTo(id(original));
@@ -284,7 +284,13 @@ class SupervisorScenarioTest {
                             + "; "
                             + agents(hostName)
                             + "; supervisors: "
-                            + started.stream().map(s -> s.process().output()).toList(),
+                            + started.stream()
+                                    .map(s ->
+                                            List.of(
+                                                    s.process().output(),
+                                                    s.process().errors(),
+                                                    s.collectorLog()))
+                                    .toList(),
                     e);
         }
     }
