@@ -8,15 +8,18 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
  * How many threads of the system carry the virtual ones. There are some more than cores, so that a
- * few handlers that compute do not stall every other connection. While Java compiles, the spare
- * ones rest: they would leave the compiler a quarter of a core, and the first thousands of agents
- * would run in the interpreter at twice the cost.
+ * few handlers that compute do not stall every other connection. While Java compiles, most of the
+ * spare ones rest: they would starve the compiler, and the first thousands of agents would run in
+ * the interpreter.
  */
 final class Carriers {
     private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
 
     /** With many more, a crowd's threads keep waking and displacing each other. */
     private static final int SPARE = 4;
+
+    /** Handshakes of TLS may take one for each core, and must wait in their own line for more. */
+    private static final int ALWAYS_SPARE = 1;
 
     static final Duration LOOK = Duration.ofMillis(200);
 
@@ -54,7 +57,7 @@ final class Carriers {
     int after(Duration compiling) {
         boolean isBusy = compiling.compareTo(LOOK.dividedBy(4)) >= 0;
         quietLooks = isBusy ? 0 : Math.min(quietLooks + 1, QUIET_LOOKS);
-        return quietLooks == QUIET_LOOKS ? most() : Math.max(2, cores);
+        return quietLooks == QUIET_LOOKS ? most() : cores + ALWAYS_SPARE;
     }
 
     private void follow() {

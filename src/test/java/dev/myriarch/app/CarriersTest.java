@@ -13,11 +13,11 @@ final class CarriersTest {
     }
 
     @Test
-    void theSpareOnesRestWhileJavaCompilesAndForASecondAfterIt() {
+    void spareOnesRestWhileJavaCompilesAndForASecondAfterIt() {
         Carriers carriers = new Carriers(4);
-        assertThat(looks(carriers, 2, Carriers.LOOK)).containsExactly(4, 4);
-        assertThat(looks(carriers, 6, Duration.ZERO)).containsExactly(4, 4, 4, 4, 8, 8);
-        assertThat(carriers.after(Carriers.LOOK)).isEqualTo(4);
+        assertThat(looks(carriers, 2, Carriers.LOOK)).containsExactly(5, 5);
+        assertThat(looks(carriers, 6, Duration.ZERO)).containsExactly(5, 5, 5, 5, 8, 8);
+        assertThat(carriers.after(Carriers.LOOK)).isEqualTo(5);
     }
 
     @Test
@@ -27,7 +27,9 @@ final class CarriersTest {
     }
 
     @Test
-    void oneHandlerThatComputesStallsNobodyEvenOnOneCore() {
-        assertThat(new Carriers(1).after(Carriers.LOOK)).isEqualTo(2);
+    void aHandshakeOnEachCoreAlwaysLeavesOneForOthers() {
+        for (int cores : List.of(1, 2, 16)) {
+            assertThat(new Carriers(cores).after(Carriers.LOOK)).isGreaterThan(cores);
+        }
     }
 }
