@@ -41,7 +41,6 @@ final class ScaleFleet implements AutoCloseable {
                     "-XX:MaxHeapFreeRatio=50",
                     "-XX:-G1UseAdaptiveIHOP",
                     "-XX:InitiatingHeapOccupancyPercent=70",
-                    "-XX:MaxTenuringThreshold=2",
                     "-XX:MaxInlineLevel=6",
                     "-XX:FreqInlineSize=70",
                     "-XX:InlineSmallCode=700",
