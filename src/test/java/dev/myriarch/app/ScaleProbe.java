@@ -39,6 +39,7 @@ final class ScaleProbe implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, List<Double>> times = new TreeMap<>();
     private final Map<String, List<Double>> ofReplicas = new TreeMap<>();
+    private final List<Double> ofApi = new ArrayList<>();
     private final Thread thread;
     private int failures;
 
@@ -85,6 +86,9 @@ final class ScaleProbe implements AutoCloseable {
             failures += answered ? 0 : 1;
             ofReplicas.computeIfAbsent(address.getAuthority(), _ -> new ArrayList<>()).add(millis);
             times.computeIfAbsent(page, _ -> new ArrayList<>()).add(millis);
+            if (address.getPath().startsWith("/api/")) {
+                ofApi.add(millis);
+            }
         } finally {
             lock.unlock();
         }
@@ -102,6 +106,9 @@ final class ScaleProbe implements AutoCloseable {
                 slowest.put(page + ", median in ms", percentile(all, 0.5));
                 slowest.put(page + ", p99 in ms", percentile(all, 0.99));
             });
+            if (!ofApi.isEmpty()) {
+                slowest.put("all requests to the API, p99 in ms", percentile(ofApi, 0.99));
+            }
             // Idle replicas must not hide a busy one.
             slowest.put(
                     "all pages of the slowest replica, p99 in ms",
