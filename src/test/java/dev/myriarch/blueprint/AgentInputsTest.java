@@ -16,24 +16,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is left out of a request must be nothing that a template can reach, however it asks. */
 final class AgentInputsTest {
-    private static final String BLUEPRINT =
-            """
-            parameters:
-              - {name: key, type: string, default: host}
-              - {name: site, type: string, default: none, fromAttribute: site}
-            config:
-              receivers: {nop: %s}
-              exporters: {nop: {}}
-              service: {pipelines: {logs: {receivers: [nop], exporters: [nop]}}}
-            fragments:
-              - {name: f, when: '%s', config: {extensions: {pprof: %s}}}
-            """;
-
     private static final String ALWAYS = "[[ true ]]";
 
     private static Snapshot snapshot(String inConfig, String when, String inFragment) {
+        String parent =
+                """
+                parameters:
+                  - {name: key, type: string, default: host}
+                  - {name: site, type: string, default: none, fromAttribute: site}
+                config:
+                  receivers: {nop: %s}
+                  exporters: {nop: {}}
+                  service: {pipelines: {logs: {receivers: [nop], exporters: [nop]}}}
+                fragments:
+                  - {name: f, when: '%s', config: {extensions: {pprof: %s}}}
+                """
+                        .formatted(inConfig, when, inFragment);
         return TestRepository.empty()
-                .object("Blueprint", "parent", BLUEPRINT.formatted(inConfig, when, inFragment))
+                .object("Blueprint", "parent", parent)
                 .object("Blueprint", "b", "extends: parent")
                 .object("Fleet", "f", "blueprint: b\nselector: {matchAttributes: {os.type: linux}}")
                 .snapshot();
