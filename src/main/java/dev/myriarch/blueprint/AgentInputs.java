@@ -1,14 +1,13 @@
 package dev.myriarch.blueprint;
 
 import dev.myriarch.template.References;
-import dev.myriarch.template.Template;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * What the blueprints of a chain may look at of an agent, as far as their text tells.
@@ -21,11 +20,8 @@ record AgentInputs(Set<String> attributes, boolean everything) {
     private static final int LONGEST_VALUE = 1024;
 
     static AgentInputs of(Chain chain) {
-        List<References> read =
-                chain.layers().stream()
-                        .flatMap(AgentInputs::templates)
-                        .map(Template::references)
-                        .toList();
+        List<References> read = new ArrayList<>();
+        chain.forEachTemplate((template, _) -> read.add(template.references()));
         Set<String> attributes = new HashSet<>();
         read.forEach(each -> attributes.addAll(each.attributes()));
         chain.parameters()
@@ -65,27 +61,5 @@ record AgentInputs(Set<String> attributes, boolean everything) {
                                 agent.components(),
                                 agent.collectorVersion()),
                         request.overrides()));
-    }
-
-    private static Stream<Template> templates(Blueprint layer) {
-        return Stream.concat(
-                templates(layer.config()),
-                layer.fragments().stream()
-                        .flatMap(each ->
-                                Stream.concat(each.when().stream(), templates(each.config()))));
-    }
-
-    private static Stream<Template> templates(ConfigNode node) {
-        return switch (node) {
-            case ConfigNode.MapNode(_, var entries) ->
-                    entries.values().stream()
-                            .flatMap(each ->
-                                    Stream.concat(
-                                            each.keyTemplate().stream(), templates(each.value())));
-            case ConfigNode.ListNode(_, var elements) ->
-                    elements.stream().flatMap(AgentInputs::templates);
-            case ConfigNode.TemplateLeaf(_, Template template) -> Stream.of(template);
-            case ConfigNode.ScalarLeaf _ -> Stream.empty();
-        };
     }
 }

@@ -1,9 +1,11 @@
 package dev.myriarch.blueprint;
 
+import dev.myriarch.template.Template;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * The layers of a blueprint from root to leaf and the parameters that hold for it.
@@ -19,5 +21,32 @@ public record Chain(List<Blueprint> layers, Map<String, Parameter> parameters) {
     /** The blueprint that the fleet names. */
     public Blueprint leaf() {
         return layers.getLast();
+    }
+
+    /** Every template of every layer and where it stands, also those that no agent reaches. */
+    void forEachTemplate(BiConsumer<Template, Origin> action) {
+        for (Blueprint layer : layers) {
+            forEachTemplate(layer.config(), action);
+            for (Fragment fragment : layer.fragments()) {
+                fragment.when().ifPresent(when -> action.accept(when, fragment.origin()));
+                forEachTemplate(fragment.config(), action);
+            }
+        }
+    }
+
+    private static void forEachTemplate(ConfigNode node, BiConsumer<Template, Origin> action) {
+        switch (node) {
+            case ConfigNode.MapNode(_, var entries) -> {
+                for (ConfigNode.Entry entry : entries.values()) {
+                    entry.keyTemplate().ifPresent(key -> action.accept(key, entry.keyOrigin()));
+                    forEachTemplate(entry.value(), action);
+                }
+            }
+            case ConfigNode.ListNode(_, var elements) ->
+                    elements.forEach(element -> forEachTemplate(element, action));
+            case ConfigNode.TemplateLeaf(Origin origin, Template template) ->
+                    action.accept(template, origin);
+            case ConfigNode.ScalarLeaf _ -> {}
+        }
     }
 }

@@ -95,7 +95,7 @@ final class ConfigEvaluator {
         checkTime(origin);
         try {
             Value value = template.evaluate(data);
-            count(textLength(value));
+            count(leastLength(value));
             return Optional.of(value);
         } catch (TemplateException e) {
             error(origin, String.valueOf(e.getMessage()));
@@ -116,15 +116,18 @@ final class ConfigEvaluator {
         }
     }
 
-    /** Every evaluated text is in the output, so this is never more than the size of that. */
-    private static long textLength(Value value) {
+    /**
+     * The YAML of a value is never shorter. Elements and entries count by themselves, because a
+     * million empty ones take room too.
+     */
+    static long leastLength(Value value) {
         return switch (value) {
             case Value.Text(String text) -> text.length();
             case Value.Sequence(var elements) ->
-                    elements.stream().mapToLong(ConfigEvaluator::textLength).sum();
+                    elements.stream().mapToLong(each -> 2 + leastLength(each)).sum();
             case Value.Mapping(var entries) ->
                     entries.entrySet().stream()
-                            .mapToLong(each -> each.getKey().length() + textLength(each.getValue()))
+                            .mapToLong(each -> 2 + each.getKey().length() + leastLength(each.getValue()))
                             .sum();
             case Value.Int _, Value.Decimal _, Value.Bool _, Value.Null _ -> 1;
         };

@@ -34,21 +34,6 @@ record EvaluatedTree(
 
     /** Whether it may be remembered without a text: it may have come with somebody's question. */
     boolean isSmall() {
-        return length(tree) <= RenderMemory.MOST_BYTES;
-    }
-
-    /** About as many characters as the text of a value has. */
-    private static long length(Value value) {
-        return switch (value) {
-            case Value.Text(String text) -> text.length() + 1L;
-            case Value.Sequence(var elements) ->
-                    elements.stream().mapToLong(each -> 2 + length(each)).sum();
-            case Value.Mapping(var entries) ->
-                    entries.entrySet().stream()
-                            .mapToLong(entry ->
-                                    2L + entry.getKey().length() + length(entry.getValue()))
-                            .sum();
-            case Value.Int _, Value.Decimal _, Value.Bool _, Value.Null _ -> 1;
-        };
+        return ConfigEvaluator.leastLength(tree) <= RenderMemory.MOST_BYTES;
     }
 }

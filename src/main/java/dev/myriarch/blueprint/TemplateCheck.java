@@ -1,10 +1,6 @@
 package dev.myriarch.blueprint;
 
 import dev.myriarch.base.Nearest;
-import dev.myriarch.blueprint.ConfigNode.ListNode;
-import dev.myriarch.blueprint.ConfigNode.MapNode;
-import dev.myriarch.blueprint.ConfigNode.ScalarLeaf;
-import dev.myriarch.blueprint.ConfigNode.TemplateLeaf;
 import dev.myriarch.domain.IssueCode;
 import dev.myriarch.template.Template;
 import java.util.ArrayList;
@@ -26,28 +22,8 @@ public final class TemplateCheck {
     /** Looks through all layers of a blueprint that a fleet names. */
     public static List<Finding> undeclared(Chain chain) {
         TemplateCheck check = new TemplateCheck(chain);
-        for (Blueprint layer : chain.layers()) {
-            check.look(layer.config());
-            for (Fragment fragment : layer.fragments()) {
-                fragment.when().ifPresent(when -> check.look(when, fragment.origin()));
-                check.look(fragment.config());
-            }
-        }
+        chain.forEachTemplate(check::look);
         return check.findings;
-    }
-
-    private void look(ConfigNode node) {
-        switch (node) {
-            case MapNode(_, var entries) ->
-                    entries.values()
-                            .forEach(entry -> {
-                                entry.keyTemplate().ifPresent(key -> look(key, entry.keyOrigin()));
-                                look(entry.value());
-                            });
-            case ListNode(_, var elements) -> elements.forEach(this::look);
-            case TemplateLeaf(Origin origin, Template template) -> look(template, origin);
-            case ScalarLeaf _ -> {}
-        }
     }
 
     private void look(Template template, Origin origin) {
