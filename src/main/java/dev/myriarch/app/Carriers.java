@@ -72,7 +72,10 @@ final class Carriers {
         long before = 0;
         while (true) {
             long millis = compilers.getTotalCompilationTime();
-            scheduler.setParallelism(after(Duration.ofMillis(millis - before)));
+            int wanted = after(Duration.ofMillis(millis - before));
+            if (wanted != scheduler.getParallelism()) {
+                scheduler.setParallelism(wanted);
+            }
             before = millis;
             LockSupport.parkNanos(LOOK.toNanos());
         }

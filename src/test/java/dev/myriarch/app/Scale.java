@@ -183,8 +183,9 @@ final class Scale implements Callable<Integer> {
             say("also in " + json);
         }
         System.out.print(report.summary());
-        if (!report.failures().isEmpty()) {
-            report.failures().forEach(failure -> System.out.println("\nFailed: " + failure));
+        List<String> failures = report.failures();
+        if (!failures.isEmpty()) {
+            failures.forEach(failure -> System.out.println("\nFailed: " + failure));
             return 1;
         }
         System.out.println(
