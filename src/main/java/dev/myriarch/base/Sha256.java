@@ -2,13 +2,11 @@ package dev.myriarch.base;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** SHA-256 digests, as bytes and as 64 lower-case hex digits. */
 public final class Sha256 {
-    /** Never fed, only copied: to look for the provider takes longer than most digests. */
-    private static final MessageDigest EMPTY = lookUp();
+    private static final Digests DIGESTS = new Digests("SHA-256");
 
     private Sha256() {}
 
@@ -27,18 +25,6 @@ public final class Sha256 {
 
     /** A fresh digest for content that arrives in pieces. */
     public static MessageDigest newDigest() {
-        try {
-            return (MessageDigest) EMPTY.clone();
-        } catch (CloneNotSupportedException otherProvider) {
-            return lookUp();
-        }
-    }
-
-    private static MessageDigest lookUp() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return DIGESTS.fresh();
     }
 }

@@ -1,7 +1,7 @@
 package dev.myriarch.http;
 
+import dev.myriarch.base.Sha256;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,16 +156,12 @@ public final class TlsIdentity {
     }
 
     private static String fingerprint(Files files) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(files.certificates().bytes());
-            digest.update((byte) 0);
-            digest.update(files.key().bytes());
-            digest.update((byte) 0);
-            files.authorities().ifPresent(file -> digest.update(file.bytes()));
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(files.certificates().bytes());
+        digest.update((byte) 0);
+        digest.update(files.key().bytes());
+        digest.update((byte) 0);
+        files.authorities().ifPresent(file -> digest.update(file.bytes()));
+        return HexFormat.of().formatHex(digest.digest());
     }
 }

@@ -2,13 +2,12 @@ package dev.myriarch.websocket;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import dev.myriarch.base.Digests;
 import dev.myriarch.http.ExchangeMemory;
 import dev.myriarch.http.HeaderTokens;
 import dev.myriarch.http.Upgrades;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import java.util.Optional;
 /** The opening handshake of a server (RFC 6455 section 4.2). */
 public final class WebSocketUpgrade {
     private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+    private static final Digests SHA_1 = new Digests("SHA-1");
     private static final String VERSION = "13";
 
     private WebSocketUpgrade() {}
@@ -76,14 +76,8 @@ public final class WebSocketUpgrade {
 
     /** {@code Sec-WebSocket-Accept} for a key. */
     static String acceptValue(String key) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-1")
-                            .digest((key + GUID).getBytes(StandardCharsets.ISO_8859_1));
-            return Base64.getEncoder().encodeToString(digest);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-1", impossible);
-        }
+        byte[] digest = SHA_1.fresh().digest((key + GUID).getBytes(StandardCharsets.ISO_8859_1));
+        return Base64.getEncoder().encodeToString(digest);
     }
 
     private static boolean isKey(String key) {
