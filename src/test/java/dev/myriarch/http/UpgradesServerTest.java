@@ -10,8 +10,13 @@ import dev.myriarch.testing.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +63,31 @@ class UpgradesServerTest {
                     "the connection is forgotten",
                     WAIT,
                     () -> server.http().stats().openConnections() == 0);
+        }
+    }
+
+    @Test
+    void everybodyOfACrowdIsServedAndSoIsWhoeverComesAfterIt() throws Exception {
+        try (TestServer server =
+                        TestServer.start(
+                                HttpLimits.defaults(),
+                                exchange ->
+                                        Upgrades.upgrade(
+                                                exchange, headers(), UpgradesServerTest::echo));
+                ExecutorService clients = Executors.newFixedThreadPool(2 * AcceptPace.FULL)) {
+            Callable<String> visit =
+                    () -> {
+                        try (RawClient client = server.raw()) {
+                            assertThat(client.send(UPGRADE).readHead().status()).isEqualTo(101);
+                            return client.send("ab").text(3);
+                        }
+                    };
+            for (Future<String> each : clients.invokeAll(Collections.nCopies(300, visit))) {
+                assertThat(each.get()).isEqualTo("<ab");
+            }
+            for (int alone = 0; alone < 10; alone++) {
+                assertThat(visit.call()).isEqualTo("<ab");
+            }
         }
     }
 
