@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Combiner<Q, A> {
     /** So many questions are worth a call, whoever else is on the way. */
-    static final int ENOUGH = 32;
+    static final int ENOUGH = 64;
 
     /** A crowd is complete when nobody has come for so long. */
     private static final Duration LULL = Duration.ofMillis(4);
@@ -150,7 +150,7 @@ public final class Combiner<Q, A> {
             }
             own.watchesClock = queue.isEmpty();
             queue.addLast(own);
-            if (gatherer != null && isComplete()) {
+            if (gatherer != null && (own.isHurried || hasEnough())) {
                 LockSupport.unpark(gatherer);
             }
             boolean first = !busy;
@@ -238,8 +238,11 @@ public final class Combiner<Q, A> {
     }
 
     private boolean isComplete() {
-        return queue.size() >= Math.min(ENOUGH, limits.together())
-                || queue.stream().anyMatch(one -> one.isHurried);
+        return hasEnough() || queue.stream().anyMatch(one -> one.isHurried);
+    }
+
+    private boolean hasEnough() {
+        return queue.size() >= Math.min(ENOUGH, limits.together());
     }
 
     /** Makes one call, in which the own question is the first, and hands on. */

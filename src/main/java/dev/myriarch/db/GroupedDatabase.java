@@ -21,9 +21,6 @@ import java.util.function.Function;
  * are.
  */
 public final class GroupedDatabase extends ForwardingDatabase {
-    /** Transactions at the same time; what is about one thing always takes the same lane. */
-    private static final int LANES = 2;
-
     /** More than a replica has agents; each of them waits for one write at a time. */
     private static final int MOST_WAITING = 20_000;
 
@@ -31,21 +28,16 @@ public final class GroupedDatabase extends ForwardingDatabase {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Database database;
-    private final List<Combiner<Unit, int[]>> lanes = new ArrayList<>();
+
+    /** One transaction at a time: a second one splits each crowd, and doubles the round trips. */
+    private final Combiner<Unit, int[]> groups =
+            new Combiner<>(
+                    new Combiner.Limits(MOST_WAITING, MOST_TOGETHER, PATIENCE),
+                    Unit::about,
+                    this::writeAll);
 
     public GroupedDatabase(Database database) {
-        this(database, LANES);
-    }
-
-    GroupedDatabase(Database database, int lanes) {
         this.database = database;
-        for (int i = 0; i < lanes; i++) {
-            this.lanes.add(
-                    new Combiner<>(
-                            new Combiner.Limits(MOST_WAITING, MOST_TOGETHER, PATIENCE),
-                            Unit::about,
-                            this::writeAll));
-        }
     }
 
     /** The statements of one caller. */
@@ -55,16 +47,12 @@ public final class GroupedDatabase extends ForwardingDatabase {
     public int[] write(UUID about, List<Write> writes) {
         return database.isExclusive()
                 ? database.write(about, writes)
-                : lane(about).ask(new Unit(about, List.copyOf(writes)));
-    }
-
-    private Combiner<Unit, int[]> lane(UUID about) {
-        return lanes.get(Math.floorMod(about.hashCode(), lanes.size()));
+                : groups.ask(new Unit(about, List.copyOf(writes)));
     }
 
     /** Callers whose write has not begun. */
     public int waiting() {
-        return lanes.stream().mapToInt(Combiner::waiting).sum();
+        return groups.waiting();
     }
 
     private List<Combiner.Outcome<int[]>> writeAll(List<Unit> units) {

@@ -29,7 +29,7 @@ final class GroupedDatabasePgTest {
 
     private final TestDatabase test = TestDatabase.createEmpty();
     private final WatchedDatabase watched = new WatchedDatabase(test.database());
-    private final GroupedDatabase grouped = new GroupedDatabase(watched, 1);
+    private final GroupedDatabase grouped = new GroupedDatabase(watched);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     @BeforeEach
@@ -243,7 +243,7 @@ final class GroupedDatabasePgTest {
 
     @Test
     void aFencedThreadWritesByItself() throws Exception {
-        GroupedDatabase direct = new GroupedDatabase(test.database(), 1);
+        GroupedDatabase direct = new GroupedDatabase(test.database());
         Fence lost =
                 _ -> {
                     throw new FencedException("not the leader any more");
@@ -266,19 +266,19 @@ final class GroupedDatabasePgTest {
 
     @Test
     void whatAThreadWritesIsThereWhenItGoesOn() throws Exception {
-        GroupedDatabase lanes = new GroupedDatabase(test.database());
+        GroupedDatabase direct = new GroupedDatabase(test.database());
         List<Future<Boolean>> writers = new ArrayList<>();
         for (int thread = 0; thread < 20; thread++) {
             int number = thread;
             writers.add(
                     threads.submit(() -> {
-                        lanes.write(id(number), List.of(insert(number, 0)));
+                        direct.write(id(number), List.of(insert(number, 0)));
                         for (int i = 1; i <= 10; i++) {
-                            lanes.write(
+                            direct.write(
                                     id(number),
                                     List.of(grow(number, 1), note(number, number + ":" + i)));
                             int seen =
-                                    lanes.one(
+                                    direct.one(
                                                     "SELECT size FROM things WHERE id = ?",
                                                     parameters -> parameters.uuid(id(number)),
                                                     row -> row.integer("size"))
