@@ -44,8 +44,8 @@ final class Scale implements Callable<Integer> {
             paramLabel = "EVENT",
             split = ",",
             description =
-                    "What happens to them, in this order: change, reconnect, restart, replica-dies, failover,"
-                            + " versions (default: change). With versions each agent has an updater, and two connections.")
+                    "What happens to them, in this order: change, reconnect, restart, rolling-restart,"
+                            + " replica-dies, failover, versions (default: change). With versions each agent has an updater, and two connections.")
     private Set<ScaleEvent> events = EnumSet.of(ScaleEvent.CHANGE);
 
     @Option(

@@ -11,6 +11,7 @@ enum ScaleEvent {
     CHANGE("a change of the configuration for everybody, in three waves"),
     RECONNECT("everybody reconnects at once"),
     RESTART("all come back after the restart"),
+    ROLLING_RESTART("one replica after the other is stopped, started and filled again"),
     REPLICA_DIES("the leader is killed, and replaced"),
     FAILOVER("PostgreSQL is lost, its standby promoted, and a change comes to everybody"),
     VERSIONS("everybody gets another version, 1 MB each");

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -53,6 +54,8 @@ final class ScaleFleet implements AutoCloseable {
      */
     private static final int CHANGING_FOR_EACH_OF_PACE = 10;
 
+    private static final Duration DRAINING = Duration.ofSeconds(2);
+
     private final List<Integer> shares;
     private final boolean updaters;
     private final Path folder;
@@ -61,7 +64,7 @@ final class ScaleFleet implements AutoCloseable {
     private final ClusterUnderTest cluster;
     private final List<String> addresses;
     private final Map<String, String> settings;
-    private final List<Replica> replicas = new ArrayList<>();
+    private final List<Replica> replicas = new CopyOnWriteArrayList<>();
     private final List<ScaleSimulator> simulators = new ArrayList<>();
     private final ScaleWatch watch;
     private boolean paced;
@@ -122,7 +125,7 @@ final class ScaleFleet implements AutoCloseable {
     ScaleMeter begin(Optional<Path> packaged) {
         packaged.ifPresent(cluster::runPackaged);
         for (String address : addresses) {
-            start("replica-" + (replicas.size() + 1), address);
+            replicas.add(start("replica-" + (replicas.size() + 1), address));
         }
         return new ScaleMeter(this, watch);
     }
@@ -210,10 +213,10 @@ final class ScaleFleet implements AutoCloseable {
         return all;
     }
 
-    private void start(String id, String address) {
+    private Replica start(String id, String address) {
         Map<String, String> own = new HashMap<>(settings);
         own.put("MYRIARCH_SERVER_LISTEN_ADDR", address);
-        replicas.add(cluster.start(id, own));
+        return cluster.start(id, own);
     }
 
     private int agents() {
@@ -368,6 +371,7 @@ final class ScaleFleet implements AutoCloseable {
                 awaitBack(now, connections());
             }
             case RESTART -> awaitBack(restarted, connections());
+            case ROLLING_RESTART -> IntStream.range(0, shares.size()).forEach(this::renew);
             case REPLICA_DIES -> replaceLeader();
             case FAILOVER -> {
                 database.failOver();
@@ -395,10 +399,23 @@ final class ScaleFleet implements AutoCloseable {
         Instant now = Instant.now();
         leader.process().close();
         replicas.remove(leader);
-        start(leader.id() + "-next", addresses.get(place));
-        // The order of the addresses.
-        replicas.add(place, replicas.removeLast());
-        awaitBack(now, shares.get(place) * (updaters ? 2 : 1));
+        replace(leader, place, now);
+    }
+
+    /** As in an upgrade: a load balancer sends nothing more to it before it is told to stop. */
+    private void renew(int place) {
+        Replica old = replicas.remove(place);
+        rest(DRAINING);
+        Instant now = Instant.now();
+        old.process().signal("TERM");
+        old.process().process().onExit().join();
+        replace(old, place, now);
+    }
+
+    /** Starts another one at its address, and waits for its agents. */
+    private void replace(Replica gone, int place, Instant since) {
+        replicas.add(place, start(gone.id() + "-next", addresses.get(place)));
+        awaitBack(since, shares.get(place) * (updaters ? 2 : 1));
     }
 
     /** Returns when all replicas are ready again. */
@@ -409,7 +426,7 @@ final class ScaleFleet implements AutoCloseable {
         replicas.clear();
         restarted = Instant.now();
         for (int place = 0; place < stopped.size(); place++) {
-            start(stopped.get(place).id() + "-next", addresses.get(place));
+            replicas.add(start(stopped.get(place).id() + "-next", addresses.get(place)));
         }
     }
 

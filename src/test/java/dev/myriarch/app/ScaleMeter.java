@@ -54,7 +54,7 @@ final class ScaleMeter {
     /** Measures from the beginning of {@code phase} to its end, while somebody looks at pages. */
     void measure(String name, Runnable phase) {
         try (ScaleProbe probe =
-                new ScaleProbe(
+                new ScaleProbe(() ->
                         fleet.replicas().stream().map(ClusterUnderTest.Replica::url).toList())) {
             measure(name, phase, probe::figures);
         }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /** Somebody who looks at pages all the time, until it is closed, and takes the time of each. */
 final class ScaleProbe implements AutoCloseable {
@@ -35,18 +36,17 @@ final class ScaleProbe implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final List<URI> replicas;
+    private final Supplier<List<URI>> replicas;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, List<Double>> times = new TreeMap<>();
     private final Map<String, List<Double>> ofReplicas = new TreeMap<>();
-    private final List<Double> ofApi = new ArrayList<>();
     private final Thread thread;
     private int failures;
 
     /**
-     * @param replicas are asked in turn, as by a load balancer
+     * @param replicas that run at the moment; they are asked in turn, as by a load balancer
      */
-    ScaleProbe(List<URI> replicas) {
+    ScaleProbe(Supplier<List<URI>> replicas) {
         this.replicas = replicas;
         this.thread = Thread.ofPlatform().daemon().name("probe").start(this::look);
     }
@@ -54,9 +54,13 @@ final class ScaleProbe implements AutoCloseable {
     private void look() {
         try {
             for (int round = 0; ; round++) {
-                URI server = replicas.get(round % replicas.size());
                 for (Map.Entry<String, String> page : PAGES.entrySet()) {
-                    ask(page.getKey(), server.resolve(page.getValue()));
+                    List<URI> running = replicas.get();
+                    if (!running.isEmpty()) {
+                        ask(
+                                page.getKey(),
+                                running.get(round % running.size()).resolve(page.getValue()));
+                    }
                     TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
                 }
             }
@@ -86,9 +90,6 @@ final class ScaleProbe implements AutoCloseable {
             failures += answered ? 0 : 1;
             ofReplicas.computeIfAbsent(address.getAuthority(), _ -> new ArrayList<>()).add(millis);
             times.computeIfAbsent(page, _ -> new ArrayList<>()).add(millis);
-            if (address.getPath().startsWith("/api/")) {
-                ofApi.add(millis);
-            }
         } finally {
             lock.unlock();
         }
@@ -106,6 +107,11 @@ final class ScaleProbe implements AutoCloseable {
                 slowest.put(page + ", median in ms", percentile(all, 0.5));
                 slowest.put(page + ", p99 in ms", percentile(all, 0.99));
             });
+            List<Double> ofApi =
+                    PAGES.entrySet().stream()
+                            .filter(page -> page.getValue().startsWith("/api/"))
+                            .flatMap(page -> times.getOrDefault(page.getKey(), List.of()).stream())
+                            .toList();
             if (!ofApi.isEmpty()) {
                 slowest.put("all requests to the API, p99 in ms", percentile(ofApi, 0.99));
             }
