@@ -2,7 +2,6 @@ package dev.myriarch.assignment;
 
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.Assignment;
-import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import java.time.Instant;
 import java.util.Optional;
@@ -10,20 +9,13 @@ import java.util.Optional;
 /** Gives an agent its fleet and configuration. Thread-safe. */
 public interface AgentAssigner {
     /**
-     * Evaluates the agent against the active snapshot and stores the result; called while an agent
-     * registers, so it must be fast. Failures to render are stored as the assignment error.
-     */
-    void assign(AgentId id);
-
-    /**
-     * The same for an agent that was just read.
+     * Evaluates an agent that was just read against the active snapshot and stores the result;
+     * called while it registers, so it must be fast. Failures to render are stored as the
+     * assignment error. The caller offers what is desired now: no push follows on this replica.
      *
      * @return what it is assigned now; empty when that has to be read
      */
-    default Optional<Assigned> assign(Agent read) {
-        assign(read.id());
-        return Optional.empty();
-    }
+    Optional<Assigned> assign(Agent read);
 
     /**
      * What an evaluation came to.

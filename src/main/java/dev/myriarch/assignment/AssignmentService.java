@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -75,11 +76,6 @@ public final class AssignmentService implements AgentAssigner {
         this.evaluated = evaluated;
     }
 
-    @Override
-    public void assign(AgentId id) {
-        Optional<Assigned> _ = stores.agents().find(id).flatMap(this::assign);
-    }
-
     /**
      * A revision that another replica applied may not have arrived here yet, and the leader has
      * evaluated the agents that it knew with it only once. So whoever stored an evaluation looks
@@ -92,7 +88,7 @@ public final class AssignmentService implements AgentAssigner {
             Optional<Snapshot> before = snapshot.current();
             Pass pass = new Pass();
             Optional<Assigned> assigned = agent.flatMap(known -> assign(known, pass));
-            pass.publish();
+            pass.publish(bus::tellOthers);
             if (snapshot.reload().equals(before)) {
                 return assigned;
             }
@@ -176,7 +172,7 @@ public final class AssignmentService implements AgentAssigner {
                 failures.add(e);
             }
         }
-        pass.publish();
+        pass.publish(bus::publish);
         if (!failures.isEmpty()) {
             throw failures.getFirst();
         }
@@ -315,9 +311,12 @@ public final class AssignmentService implements AgentAssigner {
             }
         }
 
-        void publish() {
+        /**
+         * @param offers takes the event that makes replicas offer what is desired now
+         */
+        void publish(Consumer<BusEvent> offers) {
             if (!desired.isEmpty()) {
-                bus.publish(new BusEvent.DesiredStateChanged(desired));
+                offers.accept(new BusEvent.DesiredStateChanged(desired));
             }
             if (!assigned.isEmpty()) {
                 bus.publish(new BusEvent.AssignmentChanged(assigned));

@@ -127,7 +127,8 @@ final class ConfigEvaluator {
                     elements.stream().mapToLong(each -> 2 + leastLength(each)).sum();
             case Value.Mapping(var entries) ->
                     entries.entrySet().stream()
-                            .mapToLong(each -> 2 + each.getKey().length() + leastLength(each.getValue()))
+                            .mapToLong(each ->
+                                    2 + each.getKey().length() + leastLength(each.getValue()))
                             .sum();
             case Value.Int _, Value.Decimal _, Value.Bool _, Value.Null _ -> 1;
         };

@@ -8,6 +8,9 @@ public interface EventBus {
     /** Sends to every subscriber on every replica, this one included; never blocks on I/O. */
     void publish(BusEvent event);
 
+    /** The same without this replica, which has acted on it already. */
+    void tellOthers(BusEvent event);
+
     /**
      * Calls {@code consumer} for each event, one at a time, on a thread of the subscription. The
      * buffer is bounded (256 events); what does not fit is dropped and counted, and {@link

@@ -38,6 +38,11 @@ public final class LocalEventBus implements EventBus, AutoCloseable {
     }
 
     @Override
+    public void tellOthers(BusEvent event) {
+        // There are none.
+    }
+
+    @Override
     public Subscription subscribe(String name, Consumer<BusEvent> consumer) {
         return subscribe(name, _ -> true, consumer);
     }

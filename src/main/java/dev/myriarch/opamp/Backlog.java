@@ -41,7 +41,7 @@ final class Backlog {
 
     private final AtomicLong openBytes = new AtomicLong();
     private final Workplaces places = new Workplaces(MOST, PATIENCE);
-    private final Beat beat = new Beat(System::nanoTime);
+    private final Beat beat = new Beat(System::nanoTime, LockSupport::parkNanos);
 
     Beat beat() {
         return beat;

@@ -1,7 +1,11 @@
 package dev.myriarch.opamp;
 
+import dev.myriarch.base.CrowdMeter;
 import java.time.Duration;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,44 +15,54 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  */
 final class Beat {
-    /** Connections with something to report within one second. */
-    static final int CROWD = 25;
-
-    static final Duration EVERY = Duration.ofMillis(125);
+    static final Duration EVERY = Duration.ofMillis(250);
 
     /** Long enough for a collector to stop and start. */
     static final Duration LEAST = Duration.ofMillis(50);
 
-    private static final long SECOND = Duration.ofSeconds(1).toNanos();
-
     private final LongSupplier nanoTime;
-    private final ReentrantLock lock = new ReentrantLock();
-    private long second;
-    private int inThisSecond;
-    private int inLastSecond;
+    private final LongConsumer sleep;
 
-    Beat(LongSupplier nanoTime) {
+    /** Of connections that have something to report. */
+    private final CrowdMeter reporters;
+
+    /** Replicas on one machine share their clock, and shall not all work at the same moments. */
+    private final long origin;
+
+    /** The beats that somebody waits for, by their time. */
+    private final Map<Long, CompletableFuture<Boolean>> awaited = new ConcurrentHashMap<>();
+
+    /**
+     * @param sleep for so many nanoseconds
+     */
+    Beat(LongSupplier nanoTime, LongConsumer sleep) {
         this.nanoTime = nanoTime;
+        this.sleep = sleep;
+        this.origin = nanoTime.getAsLong();
+        this.reporters = new CrowdMeter(nanoTime);
     }
 
     /** Whether there is a crowd now; who asks does not add to it. */
     boolean isCrowded() {
-        return count(Math.floorDiv(nanoTime.getAsLong(), SECOND), 0) >= CROWD;
+        return reporters.isCrowded();
     }
 
-    /** Connections of this second or of the one before, whichever had more. */
-    private int count(long current, int newcomers) {
-        lock.lock();
+    /** The first one sets a timer and wakes the others: each timer would wake two threads. */
+    private void awaitNext() {
+        long now = nanoTime.getAsLong() - origin;
+        long every = EVERY.toNanos();
+        long at = Math.ceilDiv(now + LEAST.toNanos(), every) * every;
+        CompletableFuture<Boolean> own = new CompletableFuture<>();
+        CompletableFuture<Boolean> first = awaited.putIfAbsent(at, own);
+        if (first != null) {
+            first.join();
+            return;
+        }
         try {
-            if (current != second) {
-                inLastSecond = Math.abs(current - second) == 1 ? inThisSecond : 0;
-                inThisSecond = 0;
-                second = current;
-            }
-            inThisSecond += newcomers;
-            return Math.max(inThisSecond, inLastSecond);
+            sleep.accept(at - now);
         } finally {
-            lock.unlock();
+            awaited.remove(at);
+            own.complete(true);
         }
     }
 
@@ -56,15 +70,18 @@ final class Beat {
     final class Member {
         private long countedIn = Long.MIN_VALUE;
 
-        /** How long a report that has just come waits for the next beat. */
-        Duration pause() {
-            long now = nanoTime.getAsLong();
-            long current = Math.floorDiv(now, SECOND);
-            int connections = count(current, countedIn == current ? 0 : 1);
-            countedIn = current;
-            return connections >= CROWD
-                    ? LEAST.plusNanos(Math.floorMod(-now - LEAST.toNanos(), EVERY.toNanos()))
-                    : Duration.ZERO;
+        /** Lets a report that has just come wait for the next beat; false without a crowd. */
+        boolean await() {
+            long second = reporters.second();
+            if (countedIn != second) {
+                countedIn = second;
+                reporters.add();
+            }
+            boolean isCrowded = isCrowded();
+            if (isCrowded) {
+                awaitNext();
+            }
+            return isCrowded;
         }
     }
 }

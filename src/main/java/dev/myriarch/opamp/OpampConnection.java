@@ -9,13 +9,11 @@ import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.websocket.WebSocket;
 import dev.myriarch.websocket.WebSocketHandler;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -107,9 +105,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
         }
         // The first message after a reconnection looks like a heartbeat, but has to be stored.
         boolean isReport = !conversation.hasBegun() || Heartbeat.read(bytes).isEmpty();
-        Duration pause = isReport ? beat.pause() : Duration.ZERO;
-        isInCrowd = pause.isPositive();
-        LockSupport.parkNanos(this, pause.toNanos());
+        isInCrowd = isReport && beat.await();
         return true;
     }
 

@@ -78,7 +78,7 @@ public final class OpampServer implements AutoCloseable {
         this.credentials =
                 new CredentialWatch(
                         ports.authenticator(), sessions, connections, manager, ports.clock());
-        this.subscription = ports.bus().subscribe("opamp-push", this::onEvent);
+        this.subscription = ports.bus().subscribe("opamp-push", this::mayConcern, this::onEvent);
     }
 
     /** Handles the OpAMP path: polls and WebSocket handshakes. */
@@ -202,15 +202,30 @@ public final class OpampServer implements AutoCloseable {
         subscription.close();
     }
 
+    /**
+     * Each agent of a crowd publishes these two. They would overflow the subscription, and then
+     * every agent of the replica would have to be read again.
+     */
+    private boolean mayConcern(BusEvent event) {
+        return switch (event) {
+            case BusEvent.AssignmentChanged(List<AgentId> agents) ->
+                    agents.stream().anyMatch(this::isBridge);
+            case BusEvent.AgentStateChanged(List<AgentId> agents) ->
+                    agents.stream().anyMatch(manager::isContested);
+            default -> true;
+        };
+    }
+
+    private boolean isBridge(AgentId id) {
+        return sessions.find(id).filter(AgentSession::isBridge).isPresent();
+    }
+
     private void onEvent(BusEvent event) {
         switch (event) {
             case BusEvent.DesiredStateChanged(List<AgentId> agents) -> agents.forEach(this::push);
             // Its fleet decides whether a Bridge is locked. Other agents only get what is desired.
             case BusEvent.AssignmentChanged(List<AgentId> agents) ->
-                    agents.forEach(agent ->
-                            sessions.find(agent)
-                                    .filter(AgentSession::isBridge)
-                                    .ifPresent(this::push));
+                    agents.stream().filter(this::isBridge).forEach(this::push);
             case BusEvent.AgentCommanded(List<AgentId> agents) -> agents.forEach(this::push);
             case BusEvent.AgentMoved(AgentId agent, String replica) ->
                     manager.moved(agent, replica);

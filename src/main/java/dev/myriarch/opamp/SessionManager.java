@@ -178,7 +178,7 @@ final class SessionManager {
             case AgentSessions.Registration.Registered(var replaced) -> {
                 replaced.ifPresent(older -> {
                     dismiss(older);
-                    outlast(older);
+                    outlast(older, session);
                     session.wantRefresh();
                 });
                 begin(session, message, stored);
@@ -276,17 +276,27 @@ final class SessionManager {
      * message. What was read of the agent before that may miss it, and the newer connection would
      * take for stored what is not.
      */
-    private void outlast(AgentSession older) {
+    private void outlast(AgentSession older, AgentSession newer) {
         stepAsideIfBusy(older);
         try {
             if (older.turn.tryLock(mostForOlder.toNanos(), TimeUnit.NANOSECONDS)) {
                 older.turn.unlock();
             } else {
                 LOG.log(Level.WARNING, "agent " + older.id() + ": its connection before is busy");
+                pushes.later(() -> pushAfter(older, newer));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** The older one may still store an assignment, of which nobody else would tell the newer. */
+    @SuppressWarnings("LockNotBeforeTry") // Nothing happens between: it only waits.
+    private void pushAfter(AgentSession older, AgentSession newer) {
+        older.turn.lock();
+        older.turn.unlock();
+        newer.wantRefresh();
+        pushes.push(newer);
     }
 
     /** Whether a connection speaks for the agent, here or on another replica. */

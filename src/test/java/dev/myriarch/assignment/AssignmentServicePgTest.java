@@ -65,6 +65,11 @@ final class AssignmentServicePgTest {
                     clock,
                     (result, _) -> results.add(result));
 
+    private void assign(int number) {
+        Optional<AgentAssigner.Assigned> _ =
+                agents.watched().agents().find(TestAgents.id(number)).flatMap(service::assign);
+    }
+
     @AfterEach
     void close() {
         test.close();
@@ -75,7 +80,7 @@ final class AssignmentServicePgTest {
         agents.register(1);
         Agent before = agents.get(1);
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         assertThat(agents.get(1)).isEqualTo(before);
         assertThat(before.assignment().fleet()).isEmpty();
@@ -86,7 +91,7 @@ final class AssignmentServicePgTest {
     void unknownAgentIsNoError() {
         activate("r1", ONE);
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         assertThat(agents.store.find(TestAgents.id(1))).isEmpty();
         assertThat(bus.events).isEmpty();
@@ -97,7 +102,7 @@ final class AssignmentServicePgTest {
         activate("r1", ONE);
         agents.register(1);
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         Assignment assignment = agents.get(1).assignment();
         assertThat(assignment.fleet()).hasValue("f");
@@ -113,6 +118,20 @@ final class AssignmentServicePgTest {
                 .extracting(AgentEvent::type, AgentEvent::text)
                 .containsExactly(tuple("fleet_changed", "joined the fleet f"));
         assertThat(results).containsExactly(AssignmentDecider.Result.ASSIGNED);
+    }
+
+    @Test
+    void onlyAnAgentThatIsEvaluatedForItsOwnMessageIsSparedThePush() {
+        activate("r1", ONE);
+        agents.register(1);
+        agents.register(2);
+
+        assign(1);
+        service.reassignAll();
+
+        assertThat(bus.desired()).containsExactly(TestAgents.id(1), TestAgents.id(2));
+        assertThat(bus.onlyForOthers)
+                .containsExactly(new BusEvent.DesiredStateChanged(List.of(TestAgents.id(1))));
     }
 
     @Test
@@ -143,13 +162,13 @@ final class AssignmentServicePgTest {
     void secondEvaluationChangesNothing() {
         activate("r1", ONE);
         agents.register(1);
-        service.assign(TestAgents.id(1));
+        assign(1);
         bus.events.clear();
         Agent before = agents.get(1);
         clock.advance(Duration.ofSeconds(1));
         agents.database.takeStatements();
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         assertThat(agents.get(1)).isEqualTo(before);
         assertThat(agents.database.takeStatements())
@@ -200,7 +219,7 @@ final class AssignmentServicePgTest {
             agents.assignElsewhere(1, other);
         });
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         Assignment assignment = agents.get(1).assignment();
         assertThat(assignment.fleet()).hasValue("f");
@@ -232,7 +251,7 @@ final class AssignmentServicePgTest {
             assertThat(leader.reassignAll()).isEqualTo(1);
         });
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         assertThat(snapshot.current().orElseThrow().revision()).isEqualTo("r2");
         ConfigHash desired = agents.get(1).assignment().desired().orElseThrow();
@@ -245,7 +264,7 @@ final class AssignmentServicePgTest {
         agents.register(1);
         apply("r1", ONE);
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         assertThat(agents.get(1).assignment().fleet()).hasValue("f");
     }
@@ -267,7 +286,7 @@ final class AssignmentServicePgTest {
                                         Jdbc.Binder.NONE))
                 .isPositive();
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         assertThat(agents.get(1).assignment().fleet()).hasValue("f");
         assertThat(results).hasSize(1);
@@ -283,7 +302,7 @@ final class AssignmentServicePgTest {
             agents.assignElsewhere(1, ConfigHash.of(new byte[] {(byte) round[0]}));
         });
 
-        assertThatThrownBy(() -> service.assign(TestAgents.id(1)))
+        assertThatThrownBy(() -> assign(1))
                 .isInstanceOfSatisfying(
                         MyriarchException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.CONFLICT));
@@ -300,7 +319,7 @@ final class AssignmentServicePgTest {
         boolean[] deleted = {false};
         agents.beforeStoring(() -> deleted[0] = agents.store.delete(TestAgents.id(1)));
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         assertThat(deleted[0]).isTrue();
         assertThat(bus.events).isEmpty();
@@ -343,8 +362,7 @@ final class AssignmentServicePgTest {
         Agent before = agents.get(1);
         agents.database.setFailing(sql -> sql.contains("INTO rendered_configs"));
 
-        assertThatThrownBy(() -> service.assign(TestAgents.id(1)))
-                .isInstanceOf(DatabaseException.class);
+        assertThatThrownBy(() -> assign(1)).isInstanceOf(DatabaseException.class);
 
         assertThat(agents.get(1)).isEqualTo(before);
         assertThat(bus.events).isEmpty();
@@ -362,8 +380,8 @@ final class AssignmentServicePgTest {
                         .object("Fleet", "f", LINUX + "blueprint: b"));
         agents.register(1);
 
-        service.assign(TestAgents.id(1));
-        service.assign(TestAgents.id(1));
+        assign(1);
+        assign(1);
 
         assertThat(agents.events(1))
                 .extracting(AgentEvent::type)
@@ -381,7 +399,7 @@ final class AssignmentServicePgTest {
                         Map.of("os.type", "linux", Brand.BRIDGE_MODE_ATTRIBUTE, "operator"),
                         TestAgents.NONE));
 
-        service.assign(TestAgents.id(1));
+        assign(1);
 
         assertThat(agents.get(1).assignment().error()).contains("operator mode");
         assertThat(agents.events(1)).extracting(AgentEvent::type).containsExactly("fleet_changed");
@@ -407,6 +425,9 @@ final class AssignmentServicePgTest {
     private static final class Bus implements EventBus {
         private final List<BusEvent> events = Collections.synchronizedList(new ArrayList<>());
 
+        private final List<BusEvent> onlyForOthers =
+                Collections.synchronizedList(new ArrayList<>());
+
         List<AgentId> desired() {
             return events.stream()
                     .filter(BusEvent.DesiredStateChanged.class::isInstance)
@@ -417,6 +438,12 @@ final class AssignmentServicePgTest {
         @Override
         public void publish(BusEvent event) {
             events.add(event);
+        }
+
+        @Override
+        public void tellOthers(BusEvent event) {
+            events.add(event);
+            onlyForOthers.add(event);
         }
 
         @Override

@@ -372,7 +372,7 @@ public final class VersionLab implements AutoCloseable {
         AgentReports.describe(agents, id(number), kind, description, "token", clock.instant());
         AgentReports.online(
                 agents, id(number), "replica", "websocket", "127.0.0.1", clock.instant());
-        assignment.assign(id(number));
+        assignment.assign(agents.find(id(number)).orElseThrow());
         health(number, true, "StatusOK");
     }
 

@@ -464,6 +464,11 @@ final class GitopsSyncerPgTest {
         }
 
         @Override
+        public void tellOthers(BusEvent event) {
+            publish(event);
+        }
+
+        @Override
         public Subscription subscribe(String name, Consumer<BusEvent> consumer) {
             throw new UnsupportedOperationException("nobody listens here");
         }

@@ -2,38 +2,59 @@ package dev.myriarch.opamp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.base.CrowdMeter;
+import dev.myriarch.testing.Await;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BeatTest {
-    /** The clock of a machine may begin below zero. */
-    private final AtomicLong nanos = new AtomicLong(Duration.ofSeconds(-1).toNanos());
+    private static final Duration LONG = Duration.ofMinutes(1);
 
-    private final Beat beat = new Beat(nanos::get);
+    /** The clock of a machine may begin below zero. */
+    private static final long ORIGIN = Duration.ofMillis(-930).toNanos();
+
+    private final AtomicLong nanos = new AtomicLong(ORIGIN);
+
+    private final List<Duration> timers = new CopyOnWriteArrayList<>();
+    private volatile CompletableFuture<Boolean> rung = CompletableFuture.completedFuture(true);
+    private final Beat beat = new Beat(nanos::get, this::sleep);
+
+    private void sleep(long time) {
+        timers.add(Duration.ofNanos(time));
+        rung.join();
+    }
 
     private void advance(Duration time) {
         nanos.addAndGet(time.toNanos());
     }
 
     private void crowd() {
-        for (int member = 1; member < Beat.CROWD; member++) {
-            assertThat(beat.new Member().pause()).isZero();
+        for (int member = 1; member < CrowdMeter.CROWD; member++) {
+            assertThat(beat.new Member().await()).isFalse();
         }
-        assertThat(beat.new Member().pause()).isPositive();
+        assertThat(timers).isEmpty();
+        assertThat(beat.new Member().await()).isTrue();
+        timers.clear();
     }
 
     @Test
     void oneAgentIsNoCrowdHoweverMuchItSends() {
         Beat.Member member = beat.new Member();
-        for (int report = 0; report < 10 * Beat.CROWD; report++) {
-            assertThat(member.pause()).isZero();
+        for (int report = 0; report < 10 * CrowdMeter.CROWD; report++) {
+            assertThat(member.await()).isFalse();
         }
     }
 
     @Test
     void askingMakesNoCrowd() {
-        for (int push = 0; push < 10 * Beat.CROWD; push++) {
+        for (int push = 0; push < 10 * CrowdMeter.CROWD; push++) {
             assertThat(beat.isCrowded()).isFalse();
         }
         crowd();
@@ -45,10 +66,35 @@ class BeatTest {
         crowd();
         for (int member = 0; member < 250; member++) {
             advance(Duration.ofMillis(7));
-            Duration pause = beat.new Member().pause();
+            assertThat(beat.new Member().await()).isTrue();
+            Duration pause = timers.removeFirst();
 
             assertThat(pause).isBetween(Beat.LEAST, Beat.LEAST.plus(Beat.EVERY));
-            assertThat((nanos.get() + pause.toNanos()) % Beat.EVERY.toNanos()).isZero();
+            assertThat((nanos.get() - ORIGIN + pause.toNanos()) % Beat.EVERY.toNanos()).isZero();
+        }
+    }
+
+    @Test
+    void allWhoWaitForOneBeatShareOneTimer() throws InterruptedException {
+        crowd();
+        rung = new CompletableFuture<>();
+        List<Thread> members =
+                Stream.generate(() -> Thread.startVirtualThread(() -> beat.new Member().await()))
+                        .limit(50)
+                        .toList();
+        Await.until(
+                "all wait",
+                LONG,
+                () ->
+                        members.stream()
+                                .allMatch(each ->
+                                        LockSupport.getBlocker(each)
+                                                instanceof ForkJoinPool.ManagedBlocker));
+
+        assertThat(timers).hasSize(1);
+        rung.complete(true);
+        for (Thread member : members) {
+            assertThat(member.join(LONG)).isTrue();
         }
     }
 
@@ -56,8 +102,8 @@ class BeatTest {
     void nobodyWaitsTwoSecondsAfterACrowd() {
         crowd();
         advance(Duration.ofSeconds(1));
-        assertThat(beat.new Member().pause()).isPositive();
+        assertThat(beat.new Member().await()).isTrue();
         advance(Duration.ofSeconds(1));
-        assertThat(beat.new Member().pause()).isZero();
+        assertThat(beat.new Member().await()).isFalse();
     }
 }

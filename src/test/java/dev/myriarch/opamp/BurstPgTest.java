@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.Reported;
 import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
+import dev.myriarch.base.CrowdMeter;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
@@ -17,6 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -169,8 +173,10 @@ class BurstPgTest {
         byte[] report = AnsweringDesk.framed(health(Replay.SUPERVISOR, 1));
         Beat beat = together.desk.desk.backlog().beat();
         // Twice as many, because a second may end among them.
-        for (int other = 0; other < 2 * Beat.CROWD; other++) {
-            Duration _ = beat.new Member().pause();
+        try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int other = 0; other < 2 * CrowdMeter.CROWD; other++) {
+                Future<Boolean> _ = others.submit(() -> beat.new Member().await());
+            }
         }
         // A wake-up that is left over from earlier work would end the wait.
         LockSupport.parkNanos(1);

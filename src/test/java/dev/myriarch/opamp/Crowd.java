@@ -47,7 +47,6 @@ import java.util.concurrent.Executors;
  * watched database.
  */
 final class Crowd implements AutoCloseable {
-    /** As on a replica, but for the lanes: the tests count. */
     final WatchedDatabase database;
 
     final GroupedDatabase grouped;

@@ -123,7 +123,10 @@ final class Desk implements AutoCloseable {
                         new OpampPorts.Inventory(
                                 new AgentStorePg(database),
                                 new UpdaterLinkStorePg(database),
-                                this::assign,
+                                read -> {
+                                    assign(read.id());
+                                    return Optional.empty();
+                                },
                                 this::find,
                                 _ -> isBridgeManaged(),
                                 StoredPackages.ports(database),
@@ -324,6 +327,11 @@ final class Desk implements AutoCloseable {
         @Override
         public void publish(BusEvent event) {
             published.add(event);
+        }
+
+        @Override
+        public void tellOthers(BusEvent event) {
+            publish(event);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.myriarch.opamp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.google.protobuf.ByteString;
 import dev.myriarch.agent.Agent;
@@ -39,6 +40,7 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +104,20 @@ class OpampServerServerTest {
     @AfterAll
     static void drop() {
         DATABASE.close();
+    }
+
+    /** An overflow would have every agent of the replica read again. */
+    @Test
+    void whatACrowdPublishesDoesNotOverflowTheSubscription() {
+        List<AgentId> agents = Collections.nCopies(100, id);
+
+        assertThatNoException()
+                .isThrownBy(() -> {
+                    for (int event = 0; event < 10_000; event++) {
+                        bus.publish(new BusEvent.AgentStateChanged(agents));
+                        bus.publish(new BusEvent.AssignmentChanged(agents));
+                    }
+                });
     }
 
     private Agent agent() {

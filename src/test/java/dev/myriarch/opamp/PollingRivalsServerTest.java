@@ -85,6 +85,11 @@ class PollingRivalsServerTest {
         }
 
         @Override
+        public void tellOthers(BusEvent event) {
+            bus.tellOthers(event);
+        }
+
+        @Override
         public Subscription subscribe(String name, Consumer<BusEvent> consumer) {
             return bus.subscribe(name, consumer);
         }

@@ -310,6 +310,28 @@ final class StatementsPgTest {
     }
 
     @Test
+    void whatAnOlderConnectionStoresLateIsOfferedOnTheNewer() throws Exception {
+        crowd.activate("r1", "");
+        Crowd.Member older = settled(1);
+        Crowd.Member newer = crowd.member(1);
+        AgentSession busy = crowd.session(older.id);
+        busy.turn.lock();
+        try {
+            assertThat(threads.submit(newer::introduce).get().hasRemoteConfig()).isFalse();
+            crowd.activate("r2", "extensions: {pprof: {}}\n");
+            assertThat(crowd.assignment.reassignAll()).isOne();
+            assertThat(test.database().update(OFFER_ALL, Jdbc.Binder.NONE)).isOne();
+        } finally {
+            busy.turn.unlock();
+        }
+
+        Await.until(
+                "the offer is pushed",
+                LONG,
+                () -> newer.pushed.stream().anyMatch(ServerToAgent::hasRemoteConfig));
+    }
+
+    @Test
     void aConnectionThatWasOvertakenDoesNotTakeTheRow() throws Exception {
         crowd.activate("r1", "");
         Crowd.Member first = crowd.member(1);

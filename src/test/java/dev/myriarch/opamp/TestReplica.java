@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.agent.pg.UpdaterLinkStorePg;
-import dev.myriarch.assignment.AgentAssigner;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.AgentAuthenticator;
 import dev.myriarch.auth.AgentCredentials;
 import dev.myriarch.cluster.EventBus;
 import dev.myriarch.db.Database;
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.http.HttpLimits;
 import dev.myriarch.http.ThreadHttpServer;
@@ -41,6 +41,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** One replica of the OpAMP server on a port of its own. */
 final class TestReplica implements AutoCloseable {
@@ -53,7 +54,7 @@ final class TestReplica implements AutoCloseable {
     final Map<ConfigHash, byte[]> rendered = new ConcurrentHashMap<>();
 
     /** Evaluates nobody at first. */
-    volatile AgentAssigner assigner = _ -> {};
+    volatile Consumer<AgentId> assigner = _ -> {};
 
     final HttpClient client = HttpClient.newHttpClient();
     private final ThreadHttpServer http;
@@ -94,7 +95,10 @@ final class TestReplica implements AutoCloseable {
                                 new OpampPorts.Inventory(
                                         new AgentStorePg(database),
                                         new UpdaterLinkStorePg(database),
-                                        id -> assigner.assign(id),
+                                        read -> {
+                                            assigner.accept(read.id());
+                                            return Optional.empty();
+                                        },
                                         hash -> Optional.ofNullable(rendered.get(hash)),
                                         _ -> false,
                                         StoredPackages.ports(database),

@@ -263,7 +263,7 @@ public final class FleetInDatabase implements AutoCloseable {
                         Map.of("host.name", "host-" + number), attributes, Map.of(), Map.of(), 0);
         AgentReports.describe(agents, id(number), AgentKind.COLLECTOR, description, "token", NOW);
         AgentReports.online(agents, id(number), "replica", "websocket", "127.0.0.1", NOW);
-        assignment.assign(id(number));
+        assignment.assign(agents.find(id(number)).orElseThrow());
         healthy(number);
     }
 

@@ -18,6 +18,11 @@ public final class DirectBus implements EventBus {
     }
 
     @Override
+    public void tellOthers(BusEvent event) {
+        published.add(event);
+    }
+
+    @Override
     public Subscription subscribe(String name, Consumer<BusEvent> consumer) {
         consumers.add(consumer);
         return () -> consumers.remove(consumer);

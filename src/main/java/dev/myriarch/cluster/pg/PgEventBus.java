@@ -109,6 +109,11 @@ public final class PgEventBus implements EventBus, AutoCloseable {
     @Override
     public void publish(BusEvent event) {
         local.publish(event);
+        tellOthers(event);
+    }
+
+    @Override
+    public void tellOthers(BusEvent event) {
         if (!outbox.add(event)) {
             metrics.dropped().increment("outbox");
         }

@@ -123,6 +123,21 @@ class PgEventBusPgTest {
         }
     }
 
+    @Test
+    void whatIsToldToOthersIsNotHeardAtHome() {
+        Replica one = replica("one");
+        Replica two = replica("two");
+        BusEvent event = new BusEvent.GitopsSynced("a", true);
+        BusEvent last = new BusEvent.GitopsSynced("b", true);
+
+        one.bus().tellOthers(event);
+        Await.until("two hears it", SOON, () -> two.heardTimes(event, 1));
+        two.bus().publish(last);
+
+        Await.until("the last event", SOON, () -> one.heardTimes(last, 1));
+        assertThat(one.heard()).doesNotContain(event);
+    }
+
     /** The server would end a session that never asks anything, however much it hears. */
     @Test
     void sessionIsAskedAlsoWhileEventsArriveAllTheTime() throws InterruptedException {
