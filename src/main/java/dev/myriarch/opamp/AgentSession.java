@@ -235,6 +235,13 @@ final class AgentSession {
         }
     }
 
+    /** Waits until whoever has the turn now is done, and does not keep it. */
+    @SuppressWarnings("LockNotBeforeTry") // Nothing happens between: it only waits.
+    void awaitTurn() {
+        turn.lock();
+        turn.unlock();
+    }
+
     /** True for the caller that has to queue a push; false when one waits already. */
     boolean queuePush() {
         return pushQueued.compareAndSet(false, true);

@@ -208,11 +208,23 @@ public final class OpampServer implements AutoCloseable {
      */
     private boolean mayConcern(BusEvent event) {
         return switch (event) {
-            case BusEvent.AssignmentChanged(List<AgentId> agents) ->
-                    agents.stream().anyMatch(this::isBridge);
-            case BusEvent.AgentStateChanged(List<AgentId> agents) ->
-                    agents.stream().anyMatch(manager::isContested);
+            case BusEvent.AssignmentChanged _, BusEvent.AgentStateChanged _ ->
+                    !toPushTo(event).isEmpty();
             default -> true;
+        };
+    }
+
+    /** The agents that may be owed something after an event. */
+    private List<AgentId> toPushTo(BusEvent event) {
+        return switch (event) {
+            case BusEvent.DesiredStateChanged(List<AgentId> agents) -> agents;
+            case BusEvent.AgentCommanded(List<AgentId> agents) -> agents;
+            // Its fleet decides whether a Bridge is locked. Other agents only get what is desired.
+            case BusEvent.AssignmentChanged(List<AgentId> agents) ->
+                    agents.stream().filter(this::isBridge).toList();
+            case BusEvent.AgentStateChanged(List<AgentId> agents) ->
+                    agents.stream().filter(manager::isContested).toList();
+            default -> List.of();
         };
     }
 
@@ -222,11 +234,11 @@ public final class OpampServer implements AutoCloseable {
 
     private void onEvent(BusEvent event) {
         switch (event) {
-            case BusEvent.DesiredStateChanged(List<AgentId> agents) -> agents.forEach(this::push);
-            // Its fleet decides whether a Bridge is locked. Other agents only get what is desired.
-            case BusEvent.AssignmentChanged(List<AgentId> agents) ->
-                    agents.stream().filter(this::isBridge).forEach(this::push);
-            case BusEvent.AgentCommanded(List<AgentId> agents) -> agents.forEach(this::push);
+            case BusEvent.DesiredStateChanged _,
+                    BusEvent.AgentCommanded _,
+                    BusEvent.AssignmentChanged _,
+                    BusEvent.AgentStateChanged _ ->
+                    toPushTo(event).forEach(this::push);
             case BusEvent.AgentMoved(AgentId agent, String replica) ->
                     manager.moved(agent, replica);
             // The row is gone; the next message registers the agent again.
@@ -238,8 +250,6 @@ public final class OpampServer implements AutoCloseable {
                 resume();
                 credentials.check();
             }
-            case BusEvent.AgentStateChanged(List<AgentId> agents) ->
-                    agents.stream().filter(manager::isContested).forEach(this::push);
             case BusEvent.GitopsSynced _,
                     BusEvent.RolloutChanged _,
                     BusEvent.FleetVersionChanged _,
@@ -257,13 +267,8 @@ public final class OpampServer implements AutoCloseable {
         sessions.find(id).ifPresent(this::push);
     }
 
-    /** Now, as soon as the line allows it; an agent that polls gets it with its next poll. */
     private void push(AgentSession session) {
-        if (session.channel().isEmpty()) {
-            session.wantRefresh();
-        } else if (session.queuePush()) {
-            manager.pushes().later(() -> manager.pushes().push(session));
-        }
+        manager.pushes().queue(session);
     }
 
     private void publish(List<AgentId> ids) {

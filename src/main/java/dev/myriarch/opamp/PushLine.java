@@ -1,7 +1,6 @@
 package dev.myriarch.opamp;
 
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Where pushes wait for the database: after an outage, or with a new revision, every agent of the
@@ -24,18 +23,16 @@ final class PushLine {
      * Waits for a place and for the turn of a session; returns with both. Nobody keeps a place
      * while he waits for a turn: a session whose peer takes nothing would hold up all the others.
      */
-    @SuppressWarnings("LockNotBeforeTry") // Nothing happens between: it only waits.
-    void enter(ReentrantLock turn) {
+    void enter(AgentSession session) {
         while (true) {
             places.acquireUninterruptibly();
             // What is pushed is answered with several reports.
             backlog.giveWay();
-            if (turn.tryLock()) {
+            if (session.turn.tryLock()) {
                 return;
             }
             places.release();
-            turn.lock();
-            turn.unlock();
+            session.awaitTurn();
         }
     }
 

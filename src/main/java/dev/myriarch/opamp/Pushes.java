@@ -63,6 +63,15 @@ final class Pushes {
         }
     }
 
+    /** Pushes as soon as the line allows it; an agent that polls gets it with its next poll. */
+    void queue(AgentSession session) {
+        if (session.channel().isEmpty()) {
+            session.wantRefresh();
+        } else if (session.queuePush()) {
+            later(() -> push(session));
+        }
+    }
+
     /** Sends what the agent is owed; for agents that poll, the next poll brings it. */
     void push(AgentSession session) {
         Crowd.run(beat.isCrowded(), () -> sendTraced(session));
@@ -83,7 +92,7 @@ final class Pushes {
 
     /** False when there was nothing to send. */
     private boolean send(AgentSession session, Span span) {
-        line.enter(session.turn);
+        line.enter(session);
         try {
             Optional<ServerToAgent> message = prepare(session);
             if (stopping || !isReachable(session)) {

@@ -291,12 +291,9 @@ final class SessionManager {
     }
 
     /** The older one may still store an assignment, of which nobody else would tell the newer. */
-    @SuppressWarnings("LockNotBeforeTry") // Nothing happens between: it only waits.
     private void pushAfter(AgentSession older, AgentSession newer) {
-        older.turn.lock();
-        older.turn.unlock();
-        newer.wantRefresh();
-        pushes.push(newer);
+        older.awaitTurn();
+        pushes.queue(newer);
     }
 
     /** Whether a connection speaks for the agent, here or on another replica. */
