@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.cluster.BusEvent;
-import dev.myriarch.cluster.EventBus;
 import dev.myriarch.db.DatabaseException;
 import dev.myriarch.gitops.pg.GitopsStorePg;
+import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRepository;
@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +40,7 @@ final class GitopsSyncerPgTest {
     private final WatchedDatabase database = new WatchedDatabase(test.database());
 
     private final GitopsStore watched = new GitopsStorePg(database);
-    private final Bus bus = new Bus();
+    private final DirectBus bus = new DirectBus();
     private final Source source = new Source();
     private final ActiveSnapshot active = new ActiveSnapshot(watched);
     private final List<String> followed = new ArrayList<>();
@@ -90,7 +89,7 @@ final class GitopsSyncerPgTest {
         assertThat(active.current().map(Snapshot::revision)).hasValue("r1");
         assertThat(store.status().state()).isEqualTo("ok");
         assertThat(followed).containsExactly("r1");
-        assertThat(bus.events).containsExactly(new BusEvent.GitopsSynced("r1", true));
+        assertThat(bus.published()).containsExactly(new BusEvent.GitopsSynced("r1", true));
     }
 
     @Test
@@ -101,7 +100,7 @@ final class GitopsSyncerPgTest {
 
         assertThat(syncer.sync()).isEqualTo(new SyncOutcome.Unchanged("r1"));
         assertThat(followed).hasSize(1);
-        assertThat(bus.events).hasSize(1);
+        assertThat(bus.published()).hasSize(1);
         assertThat(store.status().syncedAt()).hasValue(clock.instant());
     }
 
@@ -154,7 +153,7 @@ final class GitopsSyncerPgTest {
         assertThat(active.current()).isEmpty();
         assertThat(store.applied()).isEmpty();
         assertThat(followed).isEmpty();
-        assertThat(bus.events).isEmpty();
+        assertThat(bus.published()).isEmpty();
 
         database.setAway(false);
         assertThat(syncer.sync()).isInstanceOf(SyncOutcome.Applied.class);
@@ -174,7 +173,7 @@ final class GitopsSyncerPgTest {
         assertThat(store.status().state()).isEqualTo("error");
         assertThat(store.status().latest()).map(Commit::sha).hasValue("r2");
         assertThat(store.status().issues()).extracting(Issue::code).containsExactly("yaml_syntax");
-        assertThat(bus.events).last().isEqualTo(new BusEvent.GitopsSynced("r2", false));
+        assertThat(bus.published()).last().isEqualTo(new BusEvent.GitopsSynced("r2", false));
         assertThat(syncer.sync()).isEqualTo(new SyncOutcome.Unchanged("r2"));
     }
 
@@ -187,7 +186,7 @@ final class GitopsSyncerPgTest {
             assertThat(syncer.sync()).isInstanceOf(SyncOutcome.Invalid.class);
         }
 
-        assertThat(bus.events).containsExactly(new BusEvent.GitopsSynced("r1", false));
+        assertThat(bus.published()).containsExactly(new BusEvent.GitopsSynced("r1", false));
         assertThat(store.syncs(List.of(), Optional.empty(), 10, 0).total()).isEqualTo(1);
         assertThat(store.status().issues()).hasSize(1);
     }
@@ -451,26 +450,6 @@ final class GitopsSyncerPgTest {
         public Fetch fetch(Optional<String> known, Optional<String> since) {
             authorsSince = since;
             return next;
-        }
-    }
-
-    /** Keeps what is published. */
-    private static final class Bus implements EventBus {
-        private final List<BusEvent> events = new ArrayList<>();
-
-        @Override
-        public void publish(BusEvent event) {
-            events.add(event);
-        }
-
-        @Override
-        public void tellOthers(BusEvent event) {
-            publish(event);
-        }
-
-        @Override
-        public Subscription subscribe(String name, Consumer<BusEvent> consumer) {
-            throw new UnsupportedOperationException("nobody listens here");
         }
     }
 }

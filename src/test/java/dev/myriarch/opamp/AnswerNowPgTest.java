@@ -259,7 +259,9 @@ class AnswerNowPgTest {
         }
         both(desk -> desk.desk.desk.flushAll());
         assertThat(quick.desk.rows()).as("seed %d", seed).isEqualTo(plain.desk.rows());
-        assertThat(quick.desk.published).as("seed %d", seed).isEqualTo(plain.desk.published);
+        assertThat(quick.desk.bus.published())
+                .as("seed %d", seed)
+                .isEqualTo(plain.desk.bus.published());
         assertThat(quick.desk.assigned).as("seed %d", seed).isEqualTo(plain.desk.assigned);
         assertThat(quick.counted()).as("seed %d", seed).isEqualTo(plain.counted());
         assertThat(quick.answeredNow).as("seed %d", seed).isGreaterThan(STEPS / 10);

@@ -81,7 +81,7 @@ final class AnsweringDesk implements AutoCloseable {
     }
 
     private List<Object> outside() {
-        return List.of(desk.portCalls, List.copyOf(desk.published), List.copyOf(said));
+        return List.of(desk.portCalls, desk.bus.published(), List.copyOf(said));
     }
 
     private List<SessionState> states() {

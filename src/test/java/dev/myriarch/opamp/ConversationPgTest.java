@@ -236,11 +236,12 @@ class ConversationPgTest {
                                         AgentEventType.DISCONNECTED.event(
                                                 id, now, Severity.WARNING, "silent", Map.of())))
                 .containsExactly(ONE);
-        desk.published.clear();
+        desk.bus.clear();
         desk.sessions.find(ONE).orElseThrow().wantRefresh();
         Desk.answer(conversation, message(ONE, 1).build());
         assertThat(desk.agent(ONE).connection().online()).isTrue();
-        assertThat(desk.published).containsExactly(new BusEvent.AgentStateChanged(List.of(ONE)));
+        assertThat(desk.bus.published())
+                .containsExactly(new BusEvent.AgentStateChanged(List.of(ONE)));
     }
 
     @Test

@@ -12,8 +12,6 @@ import dev.myriarch.auth.AgentAuthenticator;
 import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.auth.AgentCredentials;
 import dev.myriarch.base.Value;
-import dev.myriarch.cluster.BusEvent;
-import dev.myriarch.cluster.EventBus;
 import dev.myriarch.db.Database;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
@@ -25,6 +23,7 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.redaction.SecretRedactor;
 import dev.myriarch.testing.AgentEvents;
+import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRedactor;
@@ -43,7 +42,6 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 
 /**
  * Everything behind the sockets, with an inventory that is empty at first. Confined to one test.
@@ -76,7 +74,7 @@ final class Desk implements AutoCloseable {
     final AgentSessions sessions = new AgentSessions(100);
     final Map<ConfigHash, byte[]> rendered = new HashMap<>();
     final List<AgentId> assigned = new ArrayList<>();
-    final List<BusEvent> published = new ArrayList<>();
+    final DirectBus bus = new DirectBus();
     final SessionManager desk;
 
     /** What updaters are offered; the desk is not told of changes. */
@@ -117,7 +115,7 @@ final class Desk implements AutoCloseable {
         unwatched = test.database();
         store = new AgentStorePg(unwatched);
         database = new WatchedDatabase(unwatched);
-        packages = new StoredPackages(unwatched, new Bus());
+        packages = new StoredPackages(unwatched, bus);
         OpampPorts ports =
                 new OpampPorts(
                         new OpampPorts.Inventory(
@@ -135,7 +133,7 @@ final class Desk implements AutoCloseable {
                                                 new AgentStorePg(each), new AuditLogPg(each))),
                                 () -> readOnly),
                         new Authenticator(),
-                        new Bus(),
+                        bus,
                         new OpampPorts.Web(
                                 (_, _, _) -> false,
                                 _ -> InetAddress.getLoopbackAddress(),
@@ -320,23 +318,6 @@ final class Desk implements AutoCloseable {
             Set<UUID> ended = new HashSet<>(tokens);
             ended.retainAll(endedTokens);
             return ended;
-        }
-    }
-
-    private final class Bus implements EventBus {
-        @Override
-        public void publish(BusEvent event) {
-            published.add(event);
-        }
-
-        @Override
-        public void tellOthers(BusEvent event) {
-            publish(event);
-        }
-
-        @Override
-        public Subscription subscribe(String name, Consumer<BusEvent> consumer) {
-            return () -> {};
         }
     }
 

@@ -155,9 +155,9 @@ class OperatorRequestPgTest {
         assertThat(heartbeat(conversation, next).hasCommand()).isFalse();
         // The bus was away and came back.
         session().wantRefresh();
-        desk.published.clear();
+        desk.bus.clear();
         isCommandAlone(heartbeat(conversation, next + 1));
-        assertThat(desk.published)
+        assertThat(desk.bus.published())
                 .containsExactly(new BusEvent.AgentStateChanged(List.of(SUPERVISOR)));
         assertThat(heartbeat(conversation, next + 2).hasCommand()).isFalse();
         assertThat(sent.messages).isEmpty();

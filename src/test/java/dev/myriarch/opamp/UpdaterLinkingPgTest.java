@@ -138,12 +138,12 @@ class UpdaterLinkingPgTest {
     @Test
     void anUpdaterThatComesSecondIsLinked() {
         collector("edge-1");
-        desk.published.clear();
+        desk.bus.clear();
         updater(UPDATER, "edge-1", COLLECTOR.toString());
         assertLinked(UPDATER);
         assertThat(told(UPDATER)).containsExactly("updater_linked");
         assertThat(told(COLLECTOR)).containsExactly("updater_linked");
-        assertThat(desk.published)
+        assertThat(desk.bus.published())
                 .contains(new BusEvent.AgentStateChanged(List.of(UPDATER, COLLECTOR)));
     }
 

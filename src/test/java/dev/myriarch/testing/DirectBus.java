@@ -33,6 +33,11 @@ public final class DirectBus implements EventBus {
         return List.copyOf(published);
     }
 
+    /** Forgets what was published so far. */
+    public void clear() {
+        published.clear();
+    }
+
     public int subscriptions() {
         return consumers.size();
     }
