@@ -225,25 +225,25 @@ public final class AgentHandlers {
     }
 
     private ApiResponse facets(ApiRequest request) {
-        Optional<SemanticVersion> newest = others.newest().get();
         AgentFacets facets =
-                AgentQueries.facets(
-                                request.required(Query.class),
-                                outdated -> versions(outdated, newest))
-                        .map(each -> agents.facets(each.within(VisibleAgents.fleets(request))))
-                        .orElseGet(() -> new AgentFacets(Map.of(), 0));
+                counted(request).map(agents::facets).orElseGet(() -> new AgentFacets(Map.of(), 0));
         return ApiResponse.json(AgentBodies.facets(facets).toValue());
     }
 
     private ApiResponse heatmap(ApiRequest request) {
-        Optional<SemanticVersion> newest = others.newest().get();
         AgentMap map =
-                AgentQueries.facets(
-                                request.required(Query.class),
-                                outdated -> versions(outdated, newest))
-                        .map(each -> agents.map(each.within(VisibleAgents.fleets(request)), MAPPED))
+                counted(request)
+                        .map(each -> agents.map(each, MAPPED))
                         .orElseGet(() -> new AgentMap(List.of(), 0));
         return ApiResponse.json(AgentBodies.heatmap(map).toValue());
+    }
+
+    /** Whom facets and the heat map count; empty when nobody can match. */
+    private Optional<AgentQuery> counted(ApiRequest request) {
+        return AgentQueries.facets(
+                        request.required(Query.class),
+                        outdated -> versions(outdated, others.newest().get()))
+                .map(each -> each.within(VisibleAgents.fleets(request)));
     }
 
     /** There are few versions, however many agents there are. */
