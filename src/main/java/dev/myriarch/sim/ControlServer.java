@@ -61,6 +61,7 @@ final class ControlServer {
                         "/control/summary", get(_ -> control.summary()),
                         "/control/agents", get(control::agents),
                         "/control/upgrade", post(control::upgrade),
+                        "/control/rate", post(control::rate),
                         "/control/fault", post(control::fault)));
     }
 
@@ -140,6 +141,13 @@ final class ControlServer {
         String version = body.text("version");
         Selection hosts = new Selection(hostnames(body), Set.of(), Set.of(), 1);
         return count(simulation.upgrade(hosts, version));
+    }
+
+    private Value rate(JsonObject body) {
+        body.allowOnly("connectRate");
+        long rate = body.integer("connectRate", 1, Profile.MOST_CONNECT_RATE);
+        simulation.connectRate((double) rate);
+        return new Value.Mapping(Map.of("connectRate", Value.of(rate)));
     }
 
     private Value fault(JsonObject body) {

@@ -16,6 +16,8 @@ import java.util.Optional;
  */
 public record Profile(
         long seed, Optional<Path> components, double connectRate, List<Group> groups) {
+    static final int MOST_CONNECT_RATE = 100_000;
+
     public Profile {
         groups = List.copyOf(groups);
     }

@@ -61,7 +61,11 @@ public final class ProfileReader {
                         "behavior",
                         below ->
                                 new Common(
-                                        below.decimal("connectRate", 100, 0.01, 100_000),
+                                        below.decimal(
+                                                "connectRate",
+                                                100,
+                                                0.01,
+                                                Profile.MOST_CONNECT_RATE),
                                         behavior(below, Behavior.DEFAULT)));
         return new Profile(
                 root.number("seed", 1, 0, Long.MAX_VALUE),

@@ -175,6 +175,11 @@ public final class Simulation implements Stage, AutoCloseable {
         }
     }
 
+    /** From now on so many a second try to connect, whatever the profile says. */
+    void connectRate(double perSecond) {
+        turns.rate(perSecond);
+    }
+
     /** Lets something go wrong; returns on how many hosts. */
     int fault(Selection selection, Fault fault) {
         List<PlayedHost> chosen = selected(selection);

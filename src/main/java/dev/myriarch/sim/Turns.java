@@ -1,18 +1,22 @@
 package dev.myriarch.sim;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Spreads connections over time, except when everybody comes at once on purpose. Thread-safe. */
 final class Turns {
-    private final Duration between;
     private final ReentrantLock lock = new ReentrantLock();
+    private volatile double perSecond;
     private Instant next = Instant.MIN;
     private Instant rushUntil = Instant.MIN;
 
     Turns(double perSecond) {
-        between = Duration.ofNanos((long) (1e9 / perSecond));
+        this.perSecond = perSecond;
+    }
+
+    /** Whoever has a turn already keeps it. */
+    void rate(double perSecond) {
+        this.perSecond = perSecond;
     }
 
     /** The time at which the next connection may begin. */
@@ -23,7 +27,7 @@ final class Turns {
                 return now;
             }
             Instant turn = next.isAfter(now) ? next : now;
-            next = turn.plus(between);
+            next = turn.plusNanos((long) (1e9 / perSecond));
             return turn;
         } finally {
             lock.unlock();

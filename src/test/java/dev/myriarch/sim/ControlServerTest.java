@@ -80,6 +80,14 @@ class ControlServerTest {
     }
 
     @Test
+    void theRateOfConnectionsIsSetWithinItsBounds() throws Exception {
+        String rate = "{\"connectRate\": 25}";
+        assertThat(json(post("/control/rate", rate), 200)).isEqualTo(Json.read(rate));
+        assertThat(error(post("/control/rate", "{\"connectRate\": 0}"), 422))
+                .contains("connectRate");
+    }
+
+    @Test
     void whatIsWrongIsToldAndChangesNothing() throws Exception {
         assertThat(error(post("/control/fault", "{\"kind\": \"cutt\"}"), 422))
                 .contains("kind", "cut, storm");
