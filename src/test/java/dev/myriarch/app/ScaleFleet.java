@@ -68,6 +68,7 @@ final class ScaleFleet implements AutoCloseable {
     private final List<ScaleSimulator> simulators = new ArrayList<>();
     private final ScaleWatch watch;
     private boolean paced;
+    private int rate;
     private int changes;
     private Instant restarted = Instant.EPOCH;
 
@@ -276,6 +277,7 @@ final class ScaleFleet implements AutoCloseable {
      * @param rate attempts a second at each replica
      */
     void connect(int rate) {
+        this.rate = rate;
         String token = cluster.enrollmentToken("scale");
         try {
             for (int replica = 0; replica < shares.size(); replica++) {
@@ -370,7 +372,10 @@ final class ScaleFleet implements AutoCloseable {
                 simulators.forEach(ScaleSimulator::storm);
                 awaitBack(now, connections());
             }
-            case RESTART -> awaitBack(restarted, connections());
+            case RESTART -> {
+                awaitBack(restarted, connections());
+                simulators.forEach(each -> each.rate(rate));
+            }
             case ROLLING_RESTART -> IntStream.range(0, shares.size()).forEach(this::renew);
             case REPLICA_DIES -> replaceLeader();
             case FAILOVER -> {
@@ -407,8 +412,7 @@ final class ScaleFleet implements AutoCloseable {
         Replica old = replicas.remove(place);
         rest(DRAINING);
         Instant now = Instant.now();
-        old.process().signal("TERM");
-        old.process().process().onExit().join();
+        stop(List.of(old));
         replace(old, place, now);
     }
 
@@ -420,14 +424,22 @@ final class ScaleFleet implements AutoCloseable {
 
     /** Returns when all replicas are ready again. */
     void restart() {
+        if (paced) {
+            // All replicas are filled at once now, so they share the pace.
+            simulators.forEach(each -> each.rate(Math.ceilDiv(rate, shares.size())));
+        }
         List<Replica> stopped = replicas();
-        stopped.forEach(each -> each.process().signal("TERM"));
-        stopped.forEach(each -> each.process().process().onExit().join());
+        stop(stopped);
         replicas.clear();
         restarted = Instant.now();
         for (int place = 0; place < stopped.size(); place++) {
             replicas.add(start(stopped.get(place).id() + "-next", addresses.get(place)));
         }
+    }
+
+    private static void stop(List<Replica> together) {
+        together.forEach(each -> each.process().signal("TERM"));
+        together.forEach(each -> each.process().process().onExit().join());
     }
 
     private void versions() {

@@ -1,10 +1,11 @@
 package dev.myriarch.app;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,9 +34,8 @@ final class ScaleProbe implements AutoCloseable {
                     "/");
 
     private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int PATIENCE_MILLIS = 30_000;
 
-    private final HttpClient client = HttpClient.newHttpClient();
     private final Supplier<List<URI>> replicas;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, List<Double>> times = new TreeMap<>();
@@ -69,21 +69,9 @@ final class ScaleProbe implements AutoCloseable {
         }
     }
 
-    private void ask(String page, URI address) throws InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(address)
-                        .timeout(PATIENCE)
-                        .header("Authorization", "Bearer " + ClusterUnderTest.TOKEN)
-                        .build();
+    private void ask(String page, URI address) {
         long begin = System.nanoTime();
-        boolean answered;
-        try {
-            answered =
-                    client.send(request, HttpResponse.BodyHandlers.ofByteArray()).statusCode()
-                            == 200;
-        } catch (IOException e) {
-            answered = false;
-        }
+        boolean answered = isAnswered(address);
         double millis = (System.nanoTime() - begin) / 1e6;
         lock.lock();
         try {
@@ -92,6 +80,26 @@ final class ScaleProbe implements AutoCloseable {
             times.computeIfAbsent(page, _ -> new ArrayList<>()).add(millis);
         } finally {
             lock.unlock();
+        }
+    }
+
+    /**
+     * On this thread alone. {@code HttpClient} hands a request from thread to thread, and on a busy
+     * machine their waits for a processor would count as the server's.
+     */
+    private static boolean isAnswered(URI address) {
+        try {
+            HttpURLConnection request =
+                    (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
+            request.setConnectTimeout(PATIENCE_MILLIS);
+            request.setReadTimeout(PATIENCE_MILLIS);
+            request.setRequestProperty("Authorization", "Bearer " + ClusterUnderTest.TOKEN);
+            try (InputStream body = request.getInputStream()) {
+                body.transferTo(OutputStream.nullOutputStream());
+            }
+            return request.getResponseCode() == 200;
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -138,6 +146,5 @@ final class ScaleProbe implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        client.shutdownNow();
     }
 }

@@ -95,13 +95,26 @@ final class ScaleSimulator implements AutoCloseable {
 
     /** All connections end at once, and everybody comes back at once. */
     void storm() {
+        post("fault", "{\"kind\": \"storm\"}");
+    }
+
+    /** From now on so many a second try to connect. */
+    void rate(int perSecond) {
+        post("rate", "{\"connectRate\": %d}".formatted(perSecond));
+    }
+
+    private void post(String page, String body) {
         try {
-            CLIENT.send(
-                    HttpRequest.newBuilder(control.resolve("fault"))
-                            .header("Content-Type", "application/json")
-                            .POST(HttpRequest.BodyPublishers.ofString("{\"kind\": \"storm\"}"))
-                            .build(),
-                    HttpResponse.BodyHandlers.discarding());
+            HttpResponse<String> answer =
+                    CLIENT.send(
+                            HttpRequest.newBuilder(control.resolve(page))
+                                    .header("Content-Type", "application/json")
+                                    .POST(HttpRequest.BodyPublishers.ofString(body))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
+            if (answer.statusCode() != 200) {
+                throw new AssertionError("a simulator refused: " + answer.body());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
