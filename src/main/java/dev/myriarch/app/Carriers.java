@@ -10,7 +10,8 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  * How many threads of the system carry the virtual ones. There are some more than cores, so that a
  * few handlers that compute do not stall every other connection. While Java compiles, most of the
  * spare ones rest: they would starve the compiler, and the first thousands of agents would run in
- * the interpreter.
+ * the interpreter. They also rest while the machine is overrun, where each of them would only
+ * lengthen the line in which pages and the collection of garbage wait for a processor.
  */
 final class Carriers {
     private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
@@ -25,6 +26,9 @@ final class Carriers {
 
     /** A crowd comes in beats, and the compiler pauses between them. */
     private static final int QUIET_LOOKS = 5;
+
+    /** Several turns of other threads: a few handlers that compute do not cause that. */
+    private static final Duration OVERRUN = Duration.ofMillis(10);
 
     private final int cores;
     private int quietLooks;
@@ -53,9 +57,11 @@ final class Carriers {
      * How many there shall be until the next look.
      *
      * @param compiling how long the compilers worked since the last one
+     * @param late how much longer than planned the pause before this one took
      */
-    int after(Duration compiling) {
-        boolean isBusy = compiling.compareTo(LOOK.dividedBy(4)) >= 0;
+    int after(Duration compiling, Duration late) {
+        boolean isBusy =
+                compiling.compareTo(LOOK.dividedBy(4)) >= 0 || late.compareTo(OVERRUN) >= 0;
         quietLooks = isBusy ? 0 : Math.min(quietLooks + 1, QUIET_LOOKS);
         return quietLooks == QUIET_LOOKS ? most() : cores + ALWAYS_SPARE;
     }
@@ -71,13 +77,15 @@ final class Carriers {
                 ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         long before = 0;
         while (true) {
+            long due = System.nanoTime() + LOOK.toNanos();
+            LockSupport.parkNanos(LOOK.toNanos());
+            Duration late = Duration.ofNanos(System.nanoTime() - due);
             long millis = compilers.getTotalCompilationTime();
-            int wanted = after(Duration.ofMillis(millis - before));
+            int wanted = after(Duration.ofMillis(millis - before), late);
             if (wanted != scheduler.getParallelism()) {
                 scheduler.setParallelism(wanted);
             }
             before = millis;
-            LockSupport.parkNanos(LOOK.toNanos());
         }
     }
 }

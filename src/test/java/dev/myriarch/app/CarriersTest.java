@@ -8,8 +8,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class CarriersTest {
+    private static final Duration ON_TIME = Duration.ofMillis(3);
+
     private static List<Integer> looks(Carriers carriers, int looks, Duration compiling) {
-        return IntStream.range(0, looks).mapToObj(_ -> carriers.after(compiling)).toList();
+        return IntStream.range(0, looks).mapToObj(_ -> carriers.after(compiling, ON_TIME)).toList();
     }
 
     @Test
@@ -17,7 +19,17 @@ final class CarriersTest {
         Carriers carriers = new Carriers(4);
         assertThat(looks(carriers, 2, Carriers.LOOK)).containsExactly(5, 5);
         assertThat(looks(carriers, 6, Duration.ZERO)).containsExactly(5, 5, 5, 5, 8, 8);
-        assertThat(carriers.after(Carriers.LOOK)).isEqualTo(5);
+        assertThat(carriers.after(Carriers.LOOK, ON_TIME)).isEqualTo(5);
+    }
+
+    @Test
+    void spareOnesRestWhileThreadsWaitLongForAProcessorAndForASecondAfterIt() {
+        Carriers carriers = new Carriers(2);
+        assertThat(looks(carriers, 5, Duration.ZERO)).endsWith(6);
+
+        assertThat(carriers.after(Duration.ZERO, Duration.ofMillis(15))).isEqualTo(3);
+
+        assertThat(looks(carriers, 5, Duration.ZERO)).containsExactly(3, 3, 3, 3, 6);
     }
 
     @Test
@@ -29,7 +41,7 @@ final class CarriersTest {
     @Test
     void aHandshakeOnEachCoreAlwaysLeavesOneForOthers() {
         for (int cores : List.of(1, 2, 16)) {
-            assertThat(new Carriers(cores).after(Carriers.LOOK)).isGreaterThan(cores);
+            assertThat(new Carriers(cores).after(Carriers.LOOK, ON_TIME)).isGreaterThan(cores);
         }
     }
 }
