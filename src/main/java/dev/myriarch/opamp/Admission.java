@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Decides which connections are accepted. Refusing the handshake is the only brake that clients
@@ -44,6 +45,9 @@ final class Admission {
     /** So long a first message counts as on its way. */
     private static final Duration EXPECTED = Duration.ofSeconds(30);
 
+    /** It takes so many tokens whose agents keep silent to slow down those of others. */
+    private static final int SILENT_TOKENS = 4;
+
     private final OpampSettings.Limits limits;
     private final AgentCredentials credentials;
     private final InstantSource clock;
@@ -62,8 +66,14 @@ final class Admission {
     private final Map<UUID, Integer> perToken = new ConcurrentHashMap<>();
     private volatile boolean stopping;
 
-    /** Who was let in and has not spoken yet, and until when that counts; bounded by the rate. */
-    private final Map<Ticket, Instant> expected = new ConcurrentHashMap<>();
+    /** Who was let in and has not spoken yet; bounded by the rate. */
+    private final Map<Ticket, Expected> expected = new ConcurrentHashMap<>();
+
+    /**
+     * @param token that it came with; empty for all who have none
+     * @param until when it counts
+     */
+    private record Expected(Optional<UUID> token, Instant until) {}
 
     Admission(
             OpampSettings.Limits limits,
@@ -197,7 +207,7 @@ final class Admission {
             Transport transport,
             Ticket ticket,
             Instant now) {
-        Optional<Verdict.Refused> tooFast = takeReplica(transport, now);
+        Optional<Verdict.Refused> tooFast = takeReplica(accepted.token(), transport, now);
         if (tooFast.isPresent()) {
             return tooFast.get();
         }
@@ -205,18 +215,31 @@ final class Admission {
             return refused(429, AFTER_FULL, "token_limit");
         }
         if (transport == Transport.WEBSOCKET) {
-            expected.put(ticket, now.plus(EXPECTED));
+            expected.put(ticket, new Expected(accepted.token(), now.plus(EXPECTED)));
         }
         return new Verdict.Admitted(accepted, ticket, certificateUntil);
     }
 
-    /** Handshakes are cheap: a starved replica answers thousands before it reads a message. */
-    private boolean isBehind(Instant now) {
+    private boolean isBehind(Optional<UUID> token, Instant now) {
+        return backlog.isLong() || expectsTooMany(token, now);
+    }
+
+    /**
+     * Handshakes are cheap: a starved replica answers thousands before it reads a message. But
+     * anybody with a token can connect and say nothing, so those of another token count in part.
+     */
+    private boolean expectsTooMany(Optional<UUID> token, Instant now) {
         long burst = 2L * limits.connectRate();
-        if (expected.size() > burst) {
-            expected.values().removeIf(now::isAfter);
+        if (expected.size() <= burst) {
+            return false;
         }
-        return backlog.isLong() || expected.size() > burst;
+        expected.values().removeIf(each -> now.isAfter(each.until()));
+        Map<Optional<UUID>, Long> silent =
+                expected.values().stream()
+                        .collect(Collectors.groupingBy(Expected::token, Collectors.counting()));
+        long share = Math.ceilDiv(burst + 1, SILENT_TOKENS);
+        silent.replaceAll((theirs, count) -> theirs.equals(token) ? count : Math.min(count, share));
+        return silent.values().stream().mapToLong(Long::longValue).sum() > burst;
     }
 
     /** The listener looked at it when the connection began, and polls share one for a long time. */
@@ -234,12 +257,13 @@ final class Admission {
     }
 
     /** After the authentication, so that bad credentials cannot exhaust it. */
-    private Optional<Verdict.Refused> takeReplica(Transport transport, Instant now) {
+    private Optional<Verdict.Refused> takeReplica(
+            Optional<UUID> token, Transport transport, Instant now) {
         lock.lock();
         try {
             // A poll is no newcomer, and its agent would count as offline after a long wait.
             boolean isNew = transport == Transport.WEBSOCKET;
-            if (isNew && isBehind(now) && !whileBehind.tryTake(now)) {
+            if (isNew && isBehind(token, now) && !whileBehind.tryTake(now)) {
                 return Optional.of(refused(429, returns.take(now), "busy"));
             }
             return replica.tryTake(now)

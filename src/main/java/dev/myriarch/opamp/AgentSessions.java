@@ -9,11 +9,18 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The sessions of this replica by agent; one for each agent. Thread-safe and bounded. */
 final class AgentSessions {
-    private final int maxSessions;
+    private final int shared;
+    private final int reserved;
     private final Map<AgentId, AgentSession> current = new ConcurrentHashMap<>();
 
-    AgentSessions(int maxSessions) {
-        this.maxSessions = maxSessions;
+    /**
+     * @param shared places that any agent may take
+     * @param reserved more of them for connections, because anybody with a token can fill the
+     *     others by polls under ever new UIDs
+     */
+    AgentSessions(int shared, int reserved) {
+        this.shared = shared;
+        this.reserved = reserved;
     }
 
     /** The outcome of a registration. */
@@ -27,7 +34,8 @@ final class AgentSessions {
     }
 
     Registration register(AgentSession session) {
-        if (current.size() >= maxSessions && !current.containsKey(session.id())) {
+        int places = session.channel().isPresent() ? shared + reserved : shared;
+        if (current.size() >= places && !current.containsKey(session.id())) {
             return new Registration.Full();
         }
         return new Registration.Registered(

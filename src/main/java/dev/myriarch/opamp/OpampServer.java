@@ -56,7 +56,7 @@ public final class OpampServer implements AutoCloseable {
         this.store = ports.inventory().store();
         OpampSettings.Limits limits = settings.limits();
         // Connections, and as many agents that poll.
-        this.sessions = new AgentSessions(2 * limits.maxConnections());
+        this.sessions = new AgentSessions(2 * limits.maxConnections(), limits.maxConnections());
         this.metrics = new OpampMetrics(ports.metrics());
         this.manager = new SessionManager(ports, settings, sessions, metrics);
         this.admission =

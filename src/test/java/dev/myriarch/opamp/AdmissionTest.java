@@ -11,6 +11,7 @@ import dev.myriarch.testing.SettableClock;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -158,6 +159,31 @@ class AdmissionTest {
         clock.advance(Duration.ofSeconds(30));
         IntStream.range(0, 20).forEach(_ -> ask(admission));
         assertThat(admission.connections()).isEqualTo(42);
+    }
+
+    @Test
+    void whoKeepsSilentSlowsOtherTokensDownOnlyTogetherWithThreeMore() {
+        Admission admission = admission(1_000, 10, 1_000, 0);
+        List<Integer> letIn =
+                IntStream.rangeClosed(1, 5)
+                        .mapToObj(token -> keepSilent(admission, token))
+                        .toList();
+
+        // Without the brake thirty of each would get in. It lets one through every five seconds.
+        assertThat(letIn).containsExactly(22, 15, 10, 3, 1);
+    }
+
+    /** Thirty come with one token at the replica's rate; returns how many got in. */
+    private int keepSilent(Admission admission, int token) {
+        answer =
+                new AgentAuthentication.Accepted(
+                        "token:" + token, Optional.of(new UUID(0, token)), Map.of(), false);
+        int before = admission.connections();
+        for (int attempt = 0; attempt < 30; attempt++) {
+            ask(admission);
+            clock.advance(Duration.ofMillis(100));
+        }
+        return admission.connections() - before;
     }
 
     @Test

@@ -393,6 +393,24 @@ class ConversationPgTest {
     }
 
     @Test
+    void pollsUnderEverNewUidsLeavePlacesForConnections() {
+        for (int poll = 0; poll < Desk.SHARED_PLACES; poll++) {
+            assertThat(isPollAnswered(new AgentId(new UUID(9, poll)))).isTrue();
+        }
+        assertThat(isPollAnswered(TWO)).isFalse();
+
+        Desk.answer(desk.websocket(), described(ONE, 0, "edge-1"));
+
+        assertThat(desk.agent(ONE).connection().online()).isTrue();
+    }
+
+    private boolean isPollAnswered(AgentId id) {
+        Conversation poll =
+                desk.conversation(Desk.TOKEN, "192.0.2.9", Transport.HTTP, new Desk.Sent());
+        return !Desk.answer(poll, message(id, 0).build()).hasErrorResponse();
+    }
+
+    @Test
     void afterAFailureTheAgentIsAskedForEverything() {
         Conversation conversation = desk.websocket();
         desk.database.setAway(true);

@@ -59,7 +59,7 @@ final class Crowd implements AutoCloseable {
     private final ExecutorService pushes = Executors.newVirtualThreadPerTaskExecutor();
     private final SecretRedactor redactor = TestRedactor.create();
     private final SettableClock clock = new SettableClock(Fixture.NOW);
-    private final AgentSessions sessions = new AgentSessions(10_000);
+    private final AgentSessions sessions = new AgentSessions(10_000, 0);
 
     Crowd(TestDatabase test) {
         database = new WatchedDatabase(test.database());

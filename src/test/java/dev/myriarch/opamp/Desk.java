@@ -47,6 +47,8 @@ import java.util.concurrent.Executors;
  * Everything behind the sockets, with an inventory that is empty at first. Confined to one test.
  */
 final class Desk implements AutoCloseable {
+    static final int SHARED_PLACES = 100;
+
     static final AgentAuthentication.Accepted TOKEN =
             new AgentAuthentication.Accepted(
                     "token:1", Optional.empty(), Map.of("site", "lab"), false);
@@ -71,7 +73,7 @@ final class Desk implements AutoCloseable {
     final AgentStorePg store;
 
     private final Database unwatched;
-    final AgentSessions sessions = new AgentSessions(100);
+    final AgentSessions sessions = new AgentSessions(SHARED_PLACES, 1);
     final Map<ConfigHash, byte[]> rendered = new HashMap<>();
     final List<AgentId> assigned = new ArrayList<>();
     final DirectBus bus = new DirectBus();
