@@ -22,11 +22,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Processes of {@code myriarchd serve} that share a database and a repository. */
 final class ClusterUnderTest implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(90);
     static final String TOKEN = "myra_" + "t".repeat(32);
+
+    /** The classes of this process. */
+    static final String CLASS_PATH = System.getProperty("java.class.path");
+
+    static final Path HERE = Path.of("").toAbsolutePath();
+
+    private static final String SERVER = "dev.myriarch.app.Myriarchd";
 
     /** Options of Java for processes that start fast and do little. */
     private static final List<String> SMALL =
@@ -48,7 +56,8 @@ final class ClusterUnderTest implements AutoCloseable {
     private String interval = "1s";
     private List<String> java = SMALL;
     private Optional<Path> packaged = Optional.empty();
-    private String build = System.getProperty("java.class.path");
+    private String build = CLASS_PATH;
+    private UnaryOperator<List<String>> wrapper = UnaryOperator.identity();
 
     /** One replica, with the name that it has in the list of replicas. */
     record Replica(String id, ProcessUnderTest process, URI url, URI metrics) {
@@ -104,31 +113,24 @@ final class ClusterUnderTest implements AutoCloseable {
     }
 
     static ProcessUnderTest launch(Map<String, String> environment, String... arguments) {
-        return launch(SMALL, "dev.myriarch.app.Myriarchd", environment, List.of(arguments));
+        return ProcessUnderTest.start(
+                command(CLASS_PATH, SMALL, SERVER, List.of(arguments)), HERE, environment);
     }
 
-    /** Starts a program of ours with the classes of this process. */
-    static ProcessUnderTest launch(
-            List<String> options,
-            String program,
-            Map<String, String> environment,
-            List<String> arguments) {
-        return launch(
-                System.getProperty("java.class.path"), options, program, environment, arguments);
-    }
-
-    private static ProcessUnderTest launch(
-            String classPath,
-            List<String> options,
-            String program,
-            Map<String, String> environment,
-            List<String> arguments) {
+    /** The command for a program of ours. */
+    static List<String> command(
+            String classPath, List<String> options, String program, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
         command.addAll(List.of("-cp", classPath, program));
         command.addAll(arguments);
-        return ProcessUnderTest.start(command, Path.of("").toAbsolutePath(), environment);
+        return command;
+    }
+
+    /** Replicas that start from now on are started by the command that this makes of theirs. */
+    void runBy(UnaryOperator<List<String>> wrapper) {
+        this.wrapper = wrapper;
     }
 
     /** Replicas that start from now on run with these options of Java. */
@@ -176,20 +178,16 @@ final class ClusterUnderTest implements AutoCloseable {
     }
 
     private ProcessUnderTest serve(Map<String, String> environment) {
+        List<String> arguments = List.of("serve", "--config", config.toString());
         if (packaged.isEmpty()) {
-            return launch(
-                    build,
-                    java,
-                    "dev.myriarch.app.Myriarchd",
-                    environment,
-                    List.of("serve", "--config", config.toString()));
+            return ProcessUnderTest.start(
+                    wrapper.apply(command(build, java, SERVER, arguments)), HERE, environment);
         }
         Map<String, String> all = new HashMap<>(environment);
         all.put("JAVA_TOOL_OPTIONS", String.join(" ", java));
-        return ProcessUnderTest.start(
-                List.of(packaged.get().toString(), "serve", "--config", config.toString()),
-                folder,
-                all);
+        List<String> command = new ArrayList<>(arguments);
+        command.addFirst(packaged.get().toString());
+        return ProcessUnderTest.start(wrapper.apply(command), folder, all);
     }
 
     void awaitReady(Replica replica) {

@@ -177,6 +177,15 @@ final class ScaleDatabase implements AutoCloseable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
+    /** Of the agents themselves, and not by the counts that pages show. */
+    long wellCollectors() {
+        return number(
+                """
+                SELECT count(*) AS number FROM agents
+                WHERE kind = 'collector' AND online AND healthy AND config_sync = 'in_sync'
+                """);
+    }
+
     List<String> openRollouts() {
         return database.list(
                 "SELECT concat_ws(' ', status, 'in wave', current_wave, NULLIF(status_reason, '')) AS line FROM rollouts WHERE status NOT IN ('completed', 'superseded')",

@@ -92,6 +92,7 @@ final class ScaleFleet implements AutoCloseable {
         database = new ScaleDatabase(folder.resolve("postgres"), connections(), statements);
         cluster = new ClusterUnderTest(own(folder.resolve("cluster")), database.url(), "30s");
         cluster.runWith(Stream.concat(SHIPPED.stream(), java.stream()).toList());
+        cluster.runBy(ScaleMachine::asService);
         // Replicas that share their processors would not get a whole wave done within its
         // applyTimeout.
         policy(shares.size() > 2 ? ", maxConcurrent: 1000" : "");
@@ -323,6 +324,7 @@ final class ScaleFleet implements AutoCloseable {
                 () ->
                         database.states().equals(Map.of("ok", (long) agents()))
                                 && database.openRollouts().isEmpty());
+        await("the rows of the agents say so, too", () -> database.wellCollectors() == agents());
         List<String> failed = database.failedTargets();
         if (!failed.isEmpty()) {
             throw new AssertionError("agents without a fault failed in rollouts: " + failed);
@@ -385,6 +387,12 @@ final class ScaleFleet implements AutoCloseable {
             case VERSIONS -> versions();
         }
         awaitSettled();
+        // Some events may lose requests, but not for good.
+        await("every replica shows its pages", () -> replicas.stream().allMatch(ScaleFleet::shows));
+    }
+
+    private static boolean shows(Replica replica) {
+        return replica.api().status("/stats/overview") == 200;
     }
 
     private void change() {

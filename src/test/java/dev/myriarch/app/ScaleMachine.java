@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * What bounds a fleet on this machine.
@@ -31,6 +32,15 @@ record ScaleMachine(long openFiles, long ports, long megabytes) {
 
     /** Of a connection in the server, the simulator and the kernel, in kilobytes. */
     private static final int CONNECTION = 80;
+
+    /**
+     * The command in a session of its own, as a service has. Linux may share processors among
+     * sessions first, and each process of PostgreSQL has one: a vacuum would weigh as much as all
+     * replicas and simulators together.
+     */
+    static List<String> asService(List<String> command) {
+        return Stream.concat(Stream.of("setsid"), command.stream()).toList();
+    }
 
     /** The machine cannot play such a fleet; the message says why, and what it can play. */
     static final class TooSmallException extends RuntimeException {

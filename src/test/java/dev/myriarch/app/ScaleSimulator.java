@@ -30,8 +30,9 @@ final class ScaleSimulator implements AutoCloseable {
             URI endpoint, String token, Path profile, int agents, boolean updaters, int seed) {
         int port = ScaleFleet.freePort("127.0.0.1");
         control = URI.create("http://127.0.0.1:%d/control/".formatted(port));
-        process =
-                ClusterUnderTest.launch(
+        List<String> command =
+                ClusterUnderTest.command(
+                        ClusterUnderTest.CLASS_PATH,
                         List.of(
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
@@ -39,7 +40,6 @@ final class ScaleSimulator implements AutoCloseable {
                                 "-Xmx%dm".formatted(200 + agents * (updaters ? 2 : 1) / 10),
                                 "--enable-native-access=ALL-UNNAMED"),
                         "dev.myriarch.sim.MyriarchSim",
-                        Map.of("MYRIARCH_ENROLLMENT_TOKEN", token),
                         List.of(
                                 "run",
                                 "--server=" + endpoint,
@@ -50,6 +50,11 @@ final class ScaleSimulator implements AutoCloseable {
                                 "--output=json",
                                 "--log-level=error",
                                 "--control-listen=127.0.0.1:" + port));
+        process =
+                ProcessUnderTest.start(
+                        ScaleMachine.asService(command),
+                        ClusterUnderTest.HERE,
+                        Map.of("MYRIARCH_ENROLLMENT_TOKEN", token));
     }
 
     ProcessHandle handle() {
