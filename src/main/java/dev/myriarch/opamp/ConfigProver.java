@@ -82,6 +82,10 @@ final class ConfigProver {
             compareEarly(session, latest);
             return false;
         }
+        // A newer report than the stored one may have been lost, as with a replica that died.
+        if (session.awaitsFullState() && latest.isEmpty()) {
+            return false;
+        }
         ConfigHash offer = agent.wanted().desired().orElseThrow();
         try {
             Optional<ConfigProof> proof = compare(offer, report.get(), latest);

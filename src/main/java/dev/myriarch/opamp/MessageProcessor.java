@@ -157,6 +157,8 @@ final class MessageProcessor {
         }
         ServerToAgent.Builder answer = session.answer();
         boolean everything = decision.requestFullState() || (!written && !displaced);
+        boolean described = messages.getFirst().report().description().isPresent();
+        session.awaitsFullState(everything || (session.awaitsFullState() && !described));
         long flags = everything ? Answers.FULL_STATE : 0;
         answer.setFlags(flags | askForComponents(session, decision.requestComponents(), now));
         boolean restart =
@@ -227,6 +229,7 @@ final class MessageProcessor {
         ServerToAgent.Builder answer = session.answer();
         if (session.state().asked().fullStateWanted()) {
             session.state(session.state().withFullStateWanted(false));
+            session.awaitsFullState(true);
             answer.setFlags(Answers.FULL_STATE);
         }
         KnownAgent read = session.state().agent();

@@ -14,6 +14,8 @@ import dev.myriarch.opamp.proto.AgentConfigFile;
 import dev.myriarch.opamp.proto.AgentConfigMap;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.EffectiveConfig;
+import dev.myriarch.opamp.proto.RemoteConfigStatus;
+import dev.myriarch.opamp.proto.RemoteConfigStatuses;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Recording;
@@ -183,6 +185,34 @@ class ConfigProofPgTest {
         Conversation second = desk.websocket();
         Desk.answer(second, Recording.agent("websocket", "123", "123").getFirst().agentMessage());
         assertThat(shown()).contains(ConfigProof.Result.LEFT_OUT);
+    }
+
+    @Test
+    void aReportThatWasLostWithItsConnectionIsWaitedFor() {
+        desk.desired = Optional.of(offered("001"));
+        replay("000", "012");
+        ConfigHash next = offered("014");
+        desire(next);
+        Conversation second = desk.websocket();
+        AgentToServer.Builder applied =
+                AgentMessages.of(SUPERVISOR, 20)
+                        .setRemoteConfigStatus(
+                                RemoteConfigStatus.newBuilder()
+                                        .setLastRemoteConfigHash(ByteString.fromHex(next.hex()))
+                                        .setStatus(
+                                                RemoteConfigStatuses.RemoteConfigStatuses_APPLIED));
+
+        Desk.answer(second, applied.build());
+        Desk.answer(second, AgentMessages.of(SUPERVISOR, 21).build());
+        assertThat(shown()).isEmpty();
+
+        AgentToServer first = Recording.agent("websocket", "000", "000").getFirst().agentMessage();
+        Desk.answer(
+                second,
+                applied.setSequenceNum(22)
+                        .setAgentDescription(first.getAgentDescription())
+                        .build());
+        assertThat(shown()).as("it runs the old one indeed").contains(Result.DIFFERS);
     }
 
     @Test
