@@ -27,6 +27,9 @@ public final class GroupedDatabase extends ForwardingDatabase {
     private static final int MOST_TOGETHER = 100;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /** For those of a group that timed out: each whose row is locked would hold up all again. */
+    private static final String SHORT_WAIT = "SET LOCAL lock_timeout = '200ms'";
+
     private final Database database;
 
     /** One transaction at a time: a second one splits each crowd, and doubles the round trips. */
@@ -57,7 +60,7 @@ public final class GroupedDatabase extends ForwardingDatabase {
 
     private List<Combiner.Outcome<int[]>> writeAll(List<Unit> units) {
         if (units.size() == 1) {
-            return oneByOne(units);
+            return oneByOne(units, this::writeAlone);
         }
         try {
             return database.inTransaction(jdbc -> rounds(jdbc, units));
@@ -65,14 +68,27 @@ public final class GroupedDatabase extends ForwardingDatabase {
             if (e.kind() == DatabaseException.Kind.CONNECTION) {
                 throw e;
             }
-            return oneByOne(units);
+            boolean timedOut = e.kind() == DatabaseException.Kind.TIMEOUT;
+            return oneByOne(units, timedOut ? this::writeUnlessLocked : this::writeAlone);
         } catch (RuntimeException e) {
-            return oneByOne(units);
+            return oneByOne(units, this::writeAlone);
         }
     }
 
+    private int[] writeAlone(Unit unit) {
+        return database.write(unit.about(), unit.writes());
+    }
+
+    private int[] writeUnlessLocked(Unit unit) {
+        return database.inTransaction(jdbc -> {
+            int _ = jdbc.update(SHORT_WAIT, Jdbc.Binder.NONE);
+            return unit.writes().stream().mapToInt(write -> write.run(jdbc)).toArray();
+        });
+    }
+
     /** Each in a transaction of its own; without a connection there is no need to try them all. */
-    private List<Combiner.Outcome<int[]>> oneByOne(List<Unit> units) {
+    private static List<Combiner.Outcome<int[]>> oneByOne(
+            List<Unit> units, Function<Unit, int[]> writer) {
         List<Combiner.Outcome<int[]>> outcomes = new ArrayList<>();
         Optional<DatabaseException> lost = Optional.empty();
         for (Unit unit : units) {
@@ -80,8 +96,7 @@ public final class GroupedDatabase extends ForwardingDatabase {
                 outcomes.add(
                         lost.isPresent()
                                 ? new Combiner.Outcome.Failed<>(lost.get())
-                                : new Combiner.Outcome.Answered<>(
-                                        database.write(unit.about(), unit.writes())));
+                                : new Combiner.Outcome.Answered<>(writer.apply(unit)));
             } catch (RuntimeException e) {
                 outcomes.add(new Combiner.Outcome.Failed<>(e));
                 if (e instanceof DatabaseException known

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -229,6 +230,39 @@ final class GroupedDatabasePgTest {
         assertThat(own.get()).containsExactly(1, 1);
         assertThat(rival.get()).isEqualTo(2);
         assertThat(sizes()).containsExactly(111, 111);
+    }
+
+    @Test
+    void lockedRowsHoldUpTheOthersForOneTimeoutHoweverManyTheyAre() throws Exception {
+        IntStream.range(0, 3).forEach(number -> insert(number, 1).run(test.database()));
+        Write impatient = new Write.Single("SET LOCAL statement_timeout = '2s'", Jdbc.Binder.NONE);
+        CountDownLatch locked = new CountDownLatch(1);
+        CountDownLatch over = new CountDownLatch(1);
+        Future<Integer> forgotten =
+                threads.submit(() ->
+                        test.database()
+                                .inTransaction(jdbc -> {
+                                    int rows = grow(0, 10).run(jdbc) + grow(1, 10).run(jdbc);
+                                    locked.countDown();
+                                    awaitOpen(over);
+                                    return rows;
+                                }));
+        locked.await();
+        try {
+            List<Future<int[]>> hits =
+                    together(
+                            IntStream.range(0, 3)
+                                    .mapToObj(number -> List.of(impatient, grow(number, 100)))
+                                    .toList());
+
+            assertThatThrownBy(hits.get(0)::get).hasMessageContaining("lock timeout");
+            assertThatThrownBy(hits.get(1)::get).hasMessageContaining("lock timeout");
+            assertThat(hits.get(2).get()).endsWith(1);
+        } finally {
+            over.countDown();
+        }
+        assertThat(forgotten.get()).isEqualTo(2);
+        assertThat(sizes()).containsExactly(11, 11, 101, 999);
     }
 
     private boolean someoneWaitsForALock() {
