@@ -36,6 +36,9 @@ final class Scale implements Callable<Integer> {
     /** Of the fleets so far; they go at the end. */
     private static final List<Path> FOLDERS = new CopyOnWriteArrayList<>();
 
+    /** What fails from then on, fails because everything is being taken away. */
+    private static volatile boolean ending;
+
     @Parameters(paramLabel = "AGENTS", arity = "1..*", description = "How many agents there are.")
     private List<Integer> sizes = List.of();
 
@@ -72,7 +75,7 @@ final class Scale implements Callable<Integer> {
             names = "--rate",
             paramLabel = "NUMBER",
             description =
-                    "Attempts to connect a second at each replica (default: 1000; several replicas share the processors, and 240 between them).")
+                    "Attempts to connect a second at each replica, which lets 200 in (default: 1000; several replicas share the processors, and 240 between them).")
     private Optional<Integer> rate = Optional.empty();
 
     @Option(
@@ -123,6 +126,10 @@ final class Scale implements Callable<Integer> {
         line.registerConverter(ScaleEvent.class, ScaleEvent::of);
         line.registerConverter(Duration.class, Scale::time);
         line.setExecutionExceptionHandler((problem, command, _) -> {
+            if (ending) {
+                command.getErr().println("scale: interrupted");
+                return 1;
+            }
             if (problem instanceof ScaleMachine.TooSmallException) {
                 command.getErr().println("scale: not on this machine: " + problem.getMessage());
                 return 3;
@@ -133,13 +140,14 @@ final class Scale implements Callable<Integer> {
         try {
             code = line.execute(arguments);
         } catch (AssertionError failed) {
-            say("scale: " + failed.getMessage());
+            say("scale: " + (ending ? "interrupted" : failed.getMessage()));
         }
         System.exit(code);
     }
 
     /** Also when somebody stops this program in the middle. */
     private static void cleanUp() {
+        ending = true;
         List<ProcessHandle> children = ProcessHandle.current().descendants().toList();
         for (ProcessHandle child : children) {
             // The database ends in order, so that it does not write any more when it is deleted.
@@ -166,6 +174,17 @@ final class Scale implements Callable<Integer> {
                 .flatMap(each -> each)
                 .anyMatch(number -> number < 1)) {
             say("scale: AGENTS, --pace and --rate must be 1 or more");
+            return 2;
+        }
+        if (server.filter(program -> !Files.isExecutable(program)).isPresent()) {
+            say(
+                    "scale: --server "
+                            + server.get()
+                            + " is no program; give bin/myriarchd of an archive");
+            return 2;
+        }
+        if (!heap.matches("[1-9][0-9]*[mMgG]")) {
+            say("scale: --heap " + heap + " is no size; give one such as 600m or 2g");
             return 2;
         }
         int connections = events.contains(ScaleEvent.VERSIONS) ? 2 : 1;
@@ -203,7 +222,10 @@ final class Scale implements Callable<Integer> {
         FOLDERS.add(folder);
         // PostgreSQL has another user where root runs this.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
-        List<String> options = Stream.concat(Stream.of("-Xmx" + heap), java.stream()).toList();
+        // A replica that is killed leaves its temporary files.
+        String temporary = "-Djava.io.tmpdir=" + Files.createDirectory(folder.resolve("temporary"));
+        List<String> options =
+                Stream.concat(Stream.of("-Xmx" + heap, temporary), java.stream()).toList();
         try (ScaleFleet fleet =
                 new ScaleFleet(
                         folder,

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -71,11 +72,17 @@ final class ScaleProbe implements AutoCloseable {
 
     private void ask(String page, URI address) {
         long begin = System.nanoTime();
-        boolean answered = isAnswered(address);
+        Optional<String> failure = fetch(address);
         double millis = (System.nanoTime() - begin) / 1e6;
         lock.lock();
         try {
-            failures += answered ? 0 : 1;
+            if (failure.isPresent() && ++failures == 1) {
+                System.err.println(
+                        "the first request of this phase that failed: "
+                                + address
+                                + ": "
+                                + failure.get());
+            }
             ofReplicas.computeIfAbsent(address.getAuthority(), _ -> new ArrayList<>()).add(millis);
             times.computeIfAbsent(page, _ -> new ArrayList<>()).add(millis);
         } finally {
@@ -86,20 +93,25 @@ final class ScaleProbe implements AutoCloseable {
     /**
      * On this thread alone. {@code HttpClient} hands a request from thread to thread, and on a busy
      * machine their waits for a processor would count as the server's.
+     *
+     * @return why it failed
      */
-    private static boolean isAnswered(URI address) {
+    private static Optional<String> fetch(URI address) {
         try {
             HttpURLConnection request =
                     (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
             request.setConnectTimeout(PATIENCE_MILLIS);
             request.setReadTimeout(PATIENCE_MILLIS);
             request.setRequestProperty("Authorization", "Bearer " + ClusterUnderTest.TOKEN);
+            if (request.getResponseCode() != 200) {
+                return Optional.of("status " + request.getResponseCode());
+            }
             try (InputStream body = request.getInputStream()) {
                 body.transferTo(OutputStream.nullOutputStream());
             }
-            return request.getResponseCode() == 200;
+            return Optional.empty();
         } catch (IOException e) {
-            return false;
+            return Optional.of(e.toString());
         }
     }
 
