@@ -80,9 +80,9 @@ public final class GroupedDatabase extends ForwardingDatabase {
     }
 
     private int[] writeUnlessLocked(Unit unit) {
-        return database.inTransaction(jdbc -> {
-            int _ = jdbc.update(SHORT_WAIT, Jdbc.Binder.NONE);
-            return unit.writes().stream().mapToInt(write -> write.run(jdbc)).toArray();
+        return database.inTransaction(transaction -> {
+            int _ = transaction.update(SHORT_WAIT, Jdbc.Binder.NONE);
+            return transaction.write(unit.about(), unit.writes());
         });
     }
 
