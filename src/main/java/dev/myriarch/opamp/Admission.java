@@ -20,7 +20,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Decides which connections are accepted. Refusing the handshake is the only brake that clients
@@ -42,12 +41,6 @@ final class Admission {
     /** What is left of the rate while the replica is behind with its work. */
     private static final double SLOWLY = 0.02;
 
-    /** So long a first message counts as on its way. */
-    private static final Duration EXPECTED = Duration.ofSeconds(30);
-
-    /** It takes so many tokens whose agents keep silent to slow down those of others. */
-    private static final int SILENT_TOKENS = 4;
-
     private final OpampSettings.Limits limits;
     private final AgentCredentials credentials;
     private final InstantSource clock;
@@ -64,16 +57,8 @@ final class Admission {
     private final Backlog backlog;
     private final AtomicInteger connections = new AtomicInteger();
     private final Map<UUID, Integer> perToken = new ConcurrentHashMap<>();
+    private final SilentConnections silent;
     private volatile boolean stopping;
-
-    /** Who was let in and has not spoken yet; bounded by the rate. */
-    private final Map<Ticket, Expected> expected = new ConcurrentHashMap<>();
-
-    /**
-     * @param token that it came with; empty for all who have none
-     * @param until when it counts
-     */
-    private record Expected(Optional<UUID> token, Instant until) {}
 
     Admission(
             OpampSettings.Limits limits,
@@ -81,6 +66,7 @@ final class Admission {
             Backlog backlog,
             InstantSource clock) {
         this.backlog = backlog;
+        this.silent = new SilentConnections(2L * limits.connectRate());
         this.returns = new ReturnTimes(AFTER_RATE, limits);
         double slowRate = SLOWLY * limits.connectRate();
         this.whileBehind = new TokenBucket(slowRate, Math.max(1, slowRate), clock.instant());
@@ -215,31 +201,13 @@ final class Admission {
             return refused(429, AFTER_FULL, "token_limit");
         }
         if (transport == Transport.WEBSOCKET) {
-            expected.put(ticket, new Expected(accepted.token(), now.plus(EXPECTED)));
+            silent.add(ticket, accepted.token(), now);
         }
         return new Verdict.Admitted(accepted, ticket, certificateUntil);
     }
 
     private boolean isBehind(Optional<UUID> token, Instant now) {
-        return backlog.isLong() || expectsTooMany(token, now);
-    }
-
-    /**
-     * Handshakes are cheap: a starved replica answers thousands before it reads a message. But
-     * anybody with a token can connect and say nothing, so those of another token count in part.
-     */
-    private boolean expectsTooMany(Optional<UUID> token, Instant now) {
-        long burst = 2L * limits.connectRate();
-        if (expected.size() <= burst) {
-            return false;
-        }
-        expected.values().removeIf(each -> now.isAfter(each.until()));
-        Map<Optional<UUID>, Long> silent =
-                expected.values().stream()
-                        .collect(Collectors.groupingBy(Expected::token, Collectors.counting()));
-        long share = Math.ceilDiv(burst + 1, SILENT_TOKENS);
-        silent.replaceAll((theirs, count) -> theirs.equals(token) ? count : Math.min(count, share));
-        return silent.values().stream().mapToLong(Long::longValue).sum() > burst;
+        return backlog.isLong() || silent.areTooManyFor(token, now);
     }
 
     /** The listener looked at it when the connection began, and polls share one for a long time. */
@@ -283,6 +251,7 @@ final class Admission {
     final class Ticket {
         private final AtomicBoolean placed = new AtomicBoolean();
         private volatile Optional<UUID> token = Optional.empty();
+        private volatile boolean hasSpoken;
 
         private boolean takePlace() {
             if (connections.incrementAndGet() > limits.maxConnections()) {
@@ -311,12 +280,16 @@ final class Admission {
             return taken[0];
         }
 
+        /** Called for each message. */
         void spoke() {
-            expected.remove(this);
+            if (!hasSpoken) {
+                hasSpoken = true;
+                silent.remove(this);
+            }
         }
 
         void release() {
-            expected.remove(this);
+            silent.remove(this);
             if (placed.compareAndSet(true, false)) {
                 connections.decrementAndGet();
                 token.ifPresent(id ->
