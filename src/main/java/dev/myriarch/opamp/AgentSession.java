@@ -39,7 +39,6 @@ final class AgentSession {
     private volatile SessionState state;
     private Optional<ConfigProof> earlyProof = Optional.empty();
     private boolean assignmentOwed;
-    private boolean fullStateAwaited;
     private volatile boolean linkOwed;
     private volatile boolean reportsMissing;
 
@@ -168,18 +167,6 @@ final class AgentSession {
         Optional<ConfigProof> proof = earlyProof;
         earlyProof(Optional.empty());
         return proof;
-    }
-
-    /** Whether the agent was asked for everything, and has not told it yet. Only with the turn. */
-    boolean awaitsFullState() {
-        checkTurn();
-        return fullStateAwaited;
-    }
-
-    /** Never of an agent that polls, whose answer may go to another replica. Only with the turn. */
-    void awaitsFullState(boolean awaited) {
-        checkTurn();
-        fullStateAwaited = awaited && channel.isPresent();
     }
 
     /** Whether the fleet of the agent is to be evaluated. Only with the turn. */

@@ -83,7 +83,7 @@ final class ConfigProver {
             return false;
         }
         // A newer report than the stored one may have been lost, as with a replica that died.
-        if (session.awaitsFullState() && latest.isEmpty()) {
+        if (session.state().awaitsFullState() && latest.isEmpty()) {
             return false;
         }
         ConfigHash offer = agent.wanted().desired().orElseThrow();

@@ -91,10 +91,12 @@ final class DecisionDraft {
      * @param fullState the answer asks for everything, whatever was found meanwhile
      */
     MessageDecision finish(boolean fullState) {
-        StateRequests asked = state.asked();
-        boolean wanted = fullState || asked.fullStateWanted();
+        if (message.report().description().isPresent()) {
+            state = state.withAsked(state.asked().withFullStateTold());
+        }
+        boolean wanted = fullState || state.asked().fullStateWanted();
         return new MessageDecision(
-                wanted ? state.withAsked(asked.withFullState(now)) : state,
+                wanted ? state.askingForFullState(now) : state,
                 changes,
                 assign,
                 wanted,

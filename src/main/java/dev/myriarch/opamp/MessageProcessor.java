@@ -156,10 +156,11 @@ final class MessageProcessor {
             steps.linking().follow(session, before, now);
         }
         ServerToAgent.Builder answer = session.answer();
-        boolean everything = decision.requestFullState() || (!written && !displaced);
-        boolean described = messages.getFirst().report().description().isPresent();
-        session.awaitsFullState(everything || (session.awaitsFullState() && !described));
-        long flags = everything ? Answers.FULL_STATE : 0;
+        boolean wasDeleted = !written && !displaced;
+        if (wasDeleted) {
+            session.state(session.state().askingForFullState(now));
+        }
+        long flags = decision.requestFullState() || wasDeleted ? Answers.FULL_STATE : 0;
         answer.setFlags(flags | askForComponents(session, decision.requestComponents(), now));
         boolean restart =
                 !messages.getLast().disconnects()
@@ -228,8 +229,7 @@ final class MessageProcessor {
         steps.requests().takeResync(session);
         ServerToAgent.Builder answer = session.answer();
         if (session.state().asked().fullStateWanted()) {
-            session.state(session.state().withFullStateWanted(false));
-            session.awaitsFullState(true);
+            session.state(session.state().askingForFullState(now));
             answer.setFlags(Answers.FULL_STATE);
         }
         KnownAgent read = session.state().agent();

@@ -82,6 +82,16 @@ record SessionState(
         return withAsked(asked.withFullStateWanted(wanted));
     }
 
+    /** The next answer asks for everything. */
+    SessionState askingForFullState(Instant now) {
+        return withAsked(asked.withFullState(now));
+    }
+
+    /** Never of an agent that polls, whose answer may go to another replica. */
+    boolean awaitsFullState() {
+        return asked.fullStateAwaited() && transport == Transport.WEBSOCKET;
+    }
+
     SessionState withRestart(Optional<RestartWatch> watch) {
         return withCollector(collector.withRestart(watch));
     }
