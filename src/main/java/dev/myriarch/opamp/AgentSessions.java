@@ -2,16 +2,27 @@ package dev.myriarch.opamp;
 
 import dev.myriarch.domain.AgentId;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 
 /** The sessions of this replica by agent; one for each agent. Thread-safe and bounded. */
 final class AgentSessions {
     private final int shared;
     private final int reserved;
     private final Map<AgentId, AgentSession> current = new ConcurrentHashMap<>();
+
+    // Jobs look at these every few seconds, and shall not go through all sessions for that.
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Set<AgentSession> polling = new HashSet<>();
+    private final SequencedSet<AgentSession> connectedByLastRead = new LinkedHashSet<>();
 
     /**
      * @param shared places that any agent may take
@@ -35,12 +46,24 @@ final class AgentSessions {
 
     Registration register(AgentSession session) {
         int places = session.channel().isPresent() ? shared + reserved : shared;
-        if (current.size() >= places && !current.containsKey(session.id())) {
-            return new Registration.Full();
+        lock.lock();
+        try {
+            if (current.size() >= places && !current.containsKey(session.id())) {
+                return new Registration.Full();
+            }
+            Optional<AgentSession> older =
+                    Optional.ofNullable(current.put(session.id(), session))
+                            .filter(each -> each != session);
+            older.ifPresent(each -> alike(each).remove(each));
+            alike(session).add(session);
+            return new Registration.Registered(older);
+        } finally {
+            lock.unlock();
         }
-        return new Registration.Registered(
-                Optional.ofNullable(current.put(session.id(), session))
-                        .filter(older -> older != session));
+    }
+
+    private Set<AgentSession> alike(AgentSession session) {
+        return session.channel().isPresent() ? connectedByLastRead : polling;
     }
 
     Optional<AgentSession> find(AgentId id) {
@@ -53,7 +76,45 @@ final class AgentSessions {
 
     /** True when {@code session} was the current one. */
     boolean remove(AgentSession session) {
-        return current.remove(session.id(), session);
+        lock.lock();
+        try {
+            alike(session).remove(session);
+            return current.remove(session.id(), session);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Its stored agent was read just now. */
+    void wasRead(AgentSession session) {
+        lock.lock();
+        try {
+            if (connectedByLastRead.contains(session)) {
+                connectedByLastRead.addLast(session);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Sessions with a connection, from the one that was read longest ago, while they are due. */
+    List<AgentSession> longestUnread(Predicate<AgentSession> isDue) {
+        lock.lock();
+        try {
+            return connectedByLastRead.stream().takeWhile(isDue).toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Sessions without a connection. */
+    List<AgentSession> polling() {
+        lock.lock();
+        try {
+            return List.copyOf(polling);
+        } finally {
+            lock.unlock();
+        }
     }
 
     Collection<AgentSession> all() {

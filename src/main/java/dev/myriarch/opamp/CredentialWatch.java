@@ -3,14 +3,12 @@ package dev.myriarch.opamp;
 import dev.myriarch.auth.AgentAuthenticator;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -25,7 +23,7 @@ final class CredentialWatch {
 
     private final AgentAuthenticator authenticator;
     private final AgentSessions sessions;
-    private final Collection<OpampConnection> connections;
+    private final OpenConnections connections;
     private final SessionManager manager;
     private final InstantSource clock;
     private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
@@ -33,7 +31,7 @@ final class CredentialWatch {
     CredentialWatch(
             AgentAuthenticator authenticator,
             AgentSessions sessions,
-            Collection<OpampConnection> connections,
+            OpenConnections connections,
             SessionManager manager,
             InstantSource clock) {
         this.authenticator = authenticator;
@@ -77,9 +75,9 @@ final class CredentialWatch {
         Instant now = clock.instant();
         Predicate<Peer> hasExpired =
                 peer -> peer.certificateUntil().filter(now::isAfter).isPresent();
-        Set<UUID> tokens = new HashSet<>();
-        boolean anyExpired = false;
-        for (Peer peer : peers()) {
+        Set<UUID> tokens = new HashSet<>(connections.tokens());
+        boolean anyExpired = connections.hasCertificateEndedBefore(now);
+        for (Peer peer : pollingPeers()) {
             anyExpired |= hasExpired.test(peer);
             token(peer).ifPresent(tokens::add);
         }
@@ -95,20 +93,15 @@ final class CredentialWatch {
         }
     }
 
-    /** Of connections, and of agents that poll. */
-    private List<Peer> peers() {
-        return Stream.of(
-                        connections.stream().map(OpampConnection::peer),
+    private List<Peer> pollingPeers() {
+        return Stream.concat(
                         polls.stream().map(Poll::peer),
-                        sessions.all().stream()
-                                .filter(session -> session.channel().isEmpty())
-                                .map(AgentSession::peer))
-                .flatMap(Function.identity())
+                        sessions.polling().stream().map(AgentSession::peer))
                 .toList();
     }
 
     private void end(Predicate<Peer> whose, Presence.Ending ending) {
-        for (OpampConnection connection : connections) {
+        for (OpampConnection connection : connections.all()) {
             if (whose.test(connection.peer())) {
                 manager.pushes().later(() -> connection.credentialEnded(ending));
             }
@@ -118,9 +111,9 @@ final class CredentialWatch {
                 poll.ended = true;
             }
         }
-        for (AgentSession session : sessions.all()) {
+        for (AgentSession session : sessions.polling()) {
             // The next poll is refused; the sweeper takes the agent offline.
-            if (session.channel().isEmpty() && whose.test(session.peer())) {
+            if (whose.test(session.peer())) {
                 sessions.remove(session);
             }
         }

@@ -21,8 +21,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The OpAMP server of one replica. {@link #handler} goes on the OpAMP path of the listener. The
@@ -46,7 +44,7 @@ public final class OpampServer implements AutoCloseable {
     private final OpampMetrics metrics;
     private final MessageMapper mapper;
     private final OpampEndpoint endpoint;
-    private final Set<OpampConnection> connections = ConcurrentHashMap.newKeySet();
+    private final OpenConnections connections = new OpenConnections();
     private final CredentialWatch credentials;
     private final EventBus.Subscription subscription;
 
@@ -67,7 +65,7 @@ public final class OpampServer implements AutoCloseable {
                         ports.clock());
         metrics.gauges(
                 admission::connections,
-                this::polling,
+                () -> sessions.polling().size(),
                 sessions::size,
                 manager.pushes()::waiting,
                 manager.backlog()::waiting);
@@ -91,16 +89,12 @@ public final class OpampServer implements AutoCloseable {
         return admission.connections();
     }
 
-    private int polling() {
-        return (int) sessions.all().stream().filter(session -> session.channel().isEmpty()).count();
-    }
-
     /** Writes when agents were heard last, and forgets agents that stopped polling. */
     public void flushLastSeen() {
         Instant silent = ports.clock().instant().minus(settings.offlineAfter());
-        for (AgentSession session : sessions.all()) {
+        for (AgentSession session : sessions.polling()) {
             // The sweeper takes it offline; its next poll opens a new session.
-            if (session.channel().isEmpty() && session.isSilentSince(silent)) {
+            if (session.isSilentSince(silent)) {
                 sessions.remove(session);
             }
         }
@@ -140,13 +134,9 @@ public final class OpampServer implements AutoCloseable {
         manager.pushes().takeOwed().forEach(this::push);
         Instant now = ports.clock().instant();
         Instant silent = now.minus(settings.offlineAfter());
-        for (AgentSession session : sessions.all()) {
-            if (session.channel().isPresent()
-                    && !session.isSilentSince(silent)
-                    && SessionRefresh.isDueSoon(session, now)) {
-                push(session);
-            }
-        }
+        sessions.longestUnread(session -> SessionRefresh.isDueSoon(session, now)).stream()
+                .filter(session -> !session.isSilentSince(silent))
+                .forEach(this::push);
     }
 
     /** Leader: agents that were not heard for too long are offline. */
@@ -178,7 +168,7 @@ public final class OpampServer implements AutoCloseable {
                         ? DRAIN_STEP
                         : Duration.ofSeconds(1).dividedBy(settings.drainRate());
         Instant end = ports.clock().instant().plus(atMost);
-        Iterator<OpampConnection> open = List.copyOf(connections).iterator();
+        Iterator<OpampConnection> open = connections.all().iterator();
         while (open.hasNext() && ports.clock().instant().isBefore(end)) {
             for (int i = 0; i < perStep && open.hasNext(); i++) {
                 manager.pushes().later(open.next()::goAway);

@@ -77,7 +77,13 @@ final class SessionManager {
                 ports.inventory().with(new RenderedBodies(ports.inventory().rendered()));
         SessionRefresh refresh =
                 new SessionRefresh(
-                        store, writer, ports.bus(), rivals, packages, settings.offlineAfter());
+                        sessions,
+                        store,
+                        writer,
+                        ports.bus(),
+                        rivals,
+                        packages,
+                        settings.offlineAfter());
         this.processor =
                 new MessageProcessor(
                         ports,

@@ -16,6 +16,7 @@ final class SessionRefresh {
 
     private static final Duration AHEAD = Duration.ofSeconds(10);
 
+    private final AgentSessions sessions;
     private final AgentStore store;
     private final ChangeWriter writer;
     private final EventBus bus;
@@ -24,6 +25,7 @@ final class SessionRefresh {
     private final Duration offlineAfter;
 
     SessionRefresh(
+            AgentSessions sessions,
             AgentStore store,
             ChangeWriter writer,
             EventBus bus,
@@ -31,6 +33,7 @@ final class SessionRefresh {
             PackageOffering packages,
             Duration offlineAfter) {
         this.offlineAfter = offlineAfter;
+        this.sessions = sessions;
         this.store = store;
         this.writer = writer;
         this.bus = bus;
@@ -85,6 +88,7 @@ final class SessionRefresh {
         }
         agent.ifPresent(stored -> rivals.look(session, stored, now));
         session.state(packages.read(session.state().refreshed(agent, now)));
+        sessions.wasRead(session);
         if (back && session.missesReports()) {
             session.missesReports(false);
             session.state(session.state().withFullStateWanted(true));

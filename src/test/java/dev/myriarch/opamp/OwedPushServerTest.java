@@ -136,6 +136,21 @@ class OwedPushServerTest {
     }
 
     @Test
+    void anAgentThatWasReadLatelyDoesNotHideThoseWhoCameAfterIt() throws Exception {
+        TestReplica.Socket first = agent(1);
+        TestReplica.Socket second = agent(2);
+        desireConfig(2);
+        clock.advance(SessionRefresh.EVERY.minusSeconds(5));
+        assertThat(second.ask(message(2, 1).build()).hasRemoteConfig()).isFalse();
+        bus.publish(new BusEvent.DesiredStateChanged(List.of(id(1))));
+        offersConfig(first.next());
+
+        replica.server.retryPushes();
+
+        offersConfig(second.next());
+    }
+
+    @Test
     void aPushBringsNoAgentOnlineOfWhichOnlyTheSocketLives() throws Exception {
         TestReplica.Socket socket = agent(1);
         clock.advance(SessionRefresh.EVERY);
