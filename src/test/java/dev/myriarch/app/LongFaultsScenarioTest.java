@@ -130,10 +130,10 @@ class LongFaultsScenarioTest {
                         SOON,
                         () -> events(database, agent).contains("health_changed"));
                 // Heard during the outage, written by the first flush after it.
-                Await.until(
-                        "when it was heard",
-                        SOON,
-                        () -> told(database, agent, "last_seen_at > '%s'".formatted(late)));
+                String heardLate =
+                        "id IN (SELECT agent_id FROM online_agents WHERE heard_at > '%s')"
+                                .formatted(late);
+                Await.until("when it was heard", SOON, () -> told(database, agent, heardLate));
                 assertThat(agent.closed()).isNotDone();
                 assertThat(events(database, agent))
                         .as("%s", agent.id())

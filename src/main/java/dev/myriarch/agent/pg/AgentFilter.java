@@ -29,6 +29,7 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
     static final String EVERYTHING = "TRUE";
 
     private static final String BY_HOST_NAME = "hostname";
+    private static final String BY_LAST_SEEN = "lastSeenAt";
     static final String BY_STATE = "state";
 
     /** The place of the state among all of them, the worst first. */
@@ -255,8 +256,15 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
         }
     }
 
+    /** Table {@code agents}, with what {@link #order} needs besides. */
+    static String ordered(String sort) {
+        return sort.endsWith(BY_LAST_SEEN)
+                ? "agents LEFT JOIN online_agents AS heard (agent, at) ON heard.agent = agents.id"
+                : "agents";
+    }
+
     /**
-     * The ORDER BY list of a sort field, over {@code agents}; it ends with the id, so that pages
+     * The ORDER BY list of a sort field, over {@link #ordered}; it ends with the id, so that pages
      * are stable.
      */
     static String order(String sort) {
@@ -284,7 +292,7 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
                     case "configSync" -> List.of("agents.config_sync");
                     case "osType" -> List.of("agents.os_type");
                     case "siteId" -> List.of(SITE_ID);
-                    case "lastSeenAt" -> List.of("agents.last_seen_at");
+                    case BY_LAST_SEEN -> List.of("GREATEST(agents.last_seen_at, heard.at)");
                     case "firstSeenAt" -> List.of("agents.created_at");
                     default -> throw unknownField();
                 };

@@ -68,8 +68,12 @@ final class AgentListingPg {
     }
 
     private static String pageSql(AgentQuery query, String ids) {
-        return "SELECT %s FROM agents WHERE id = ANY (ARRAY(%s LIMIT ? OFFSET ?)) ORDER BY %s"
-                .formatted(AgentRow.LISTED_COLUMNS, ids, AgentFilter.order(query.sort()));
+        return "SELECT %s FROM %s WHERE id = ANY (ARRAY(%s LIMIT ? OFFSET ?)) ORDER BY %s"
+                .formatted(
+                        AgentRow.LISTED_COLUMNS,
+                        AgentFilter.ordered(query.sort()),
+                        ids,
+                        AgentFilter.order(query.sort()));
     }
 
     List<AgentId> matching(AgentQuery query) {
@@ -86,13 +90,14 @@ final class AgentListingPg {
                                 .formatted(LISTING, filter.sql(), listed))
                 .orElseGet(() ->
                         "SELECT agents.id AS agent_id FROM %s WHERE %s ORDER BY %s"
-                                .formatted(joined(filter), filter.sql(), order));
+                                .formatted(joined(query, filter), filter.sql(), order));
     }
 
-    private static String joined(AgentFilter filter) {
+    private static String joined(AgentQuery query, AgentFilter filter) {
+        String agents = AgentFilter.ordered(query.sort());
         return filter.sql().equals(AgentFilter.EVERYTHING)
-                ? "agents"
-                : "agents JOIN %s ON listing.agent_id = agents.id".formatted(LISTING);
+                ? agents
+                : "%s JOIN %s ON listing.agent_id = agents.id".formatted(agents, LISTING);
     }
 
     AgentMap map(AgentQuery query, int limit) {

@@ -26,7 +26,7 @@ final class AgentRow {
             """
             id, kind, identifying, non_identifying, token_labels, labels, capabilities, credential,
             online, replica, transport, remote_address, connected_at, disconnected_at,
-            disconnect_cause, disconnect_reason, last_seen_at, healthy, health, health_at, effective_config_hash,
+            disconnect_cause, disconnect_reason, %s AS last_seen_at, healthy, health, health_at, effective_config_hash,
             effective_config_at, components_reported, components_hash, remote_config_hash,
             remote_config_status, remote_config_error, remote_config_at, fleet_name, assigned_config_hash,
             desired_config_hash, failed_config_hash, target_version, assignment_error, assigned_at,
@@ -38,7 +38,8 @@ final class AgentRow {
               SELECT updater.id FROM agents AS updater WHERE updater.linked_collector = agents.id
               ORDER BY updater.online DESC, updater.connected_at DESC NULLS LAST, updater.id LIMIT 1)
             END AS linked_updater, \
-            """;
+            """
+                    .formatted(AgentSql.LAST_SEEN);
 
     /** Every column that {@link #read} needs. */
     static final String COLUMNS = OWN_COLUMNS + ReportedColumns.ALL;

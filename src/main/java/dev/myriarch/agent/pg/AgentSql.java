@@ -4,6 +4,10 @@ import dev.myriarch.db.GivenRow;
 
 /** The statements of {@link AgentStorePg}. */
 final class AgentSql {
+    /** When the agent of a row was heard last. Heartbeats are kept aside while it is online. */
+    static final String LAST_SEEN =
+            "GREATEST(agents.last_seen_at, online_agent_heard_at(agents.id))";
+
     static final String FIND = "SELECT " + AgentRow.COLUMNS + " FROM agents WHERE id = ?";
 
     /** Each by its key. The subquery hides how many they are, so that one plan is kept for all. */
@@ -85,13 +89,14 @@ final class AgentSql {
     static final String OFFLINE =
             """
             UPDATE agents SET online = FALSE, disconnected_at = given.at, disconnect_cause = given.cause,
-              disconnect_reason = given.reason, last_seen_at = GREATEST(last_seen_at, given.seen),
+              disconnect_reason = given.reason, last_seen_at = GREATEST(%s, given.seen),
               updated_at = given.at
             FROM %s WHERE agents.id = given.id
               AND (online, agents.replica, connection_id) IS NOT DISTINCT FROM (TRUE, given.replica, given.holder)
             RETURNING agents.id
             """
                     .formatted(
+                            LAST_SEEN,
                             GivenRow.table(
                                     "replica text, holder uuid, at timestamptz, cause text, reason text, seen timestamptz"));
 
@@ -101,24 +106,37 @@ final class AgentSql {
     static final String REPLICA_OFFLINE =
             """
             UPDATE agents SET online = FALSE, disconnected_at = ?, disconnect_cause = ?,
-              disconnect_reason = '', updated_at = ?
+              disconnect_reason = '', last_seen_at = %s, updated_at = ?
             WHERE replica = ? AND online AND id = ANY (?)
             RETURNING id
-            """;
+            """
+                    .formatted(LAST_SEEN);
 
+    /** Looks at the rows of only those agents whose heartbeats are old. */
     static final String STALE =
             """
-            SELECT id FROM agents
-            WHERE online AND COALESCE(last_seen_at, connected_at, created_at) < ? ORDER BY id
+            WITH quiet AS MATERIALIZED (SELECT agent_id FROM online_agents WHERE (heard_at < ?) IS NOT FALSE)
+            SELECT agent_id AS id FROM quiet
+            WHERE (SELECT COALESCE(last_seen_at, connected_at, created_at) FROM agents WHERE id = agent_id) < ?
+            ORDER BY id
             """;
 
     static final String STALE_OFFLINE =
             """
             UPDATE agents SET online = FALSE, disconnected_at = ?, disconnect_cause = 'network',
-              disconnect_reason = '', updated_at = ?
-            WHERE online AND COALESCE(last_seen_at, connected_at, created_at) < ? AND id = ANY (?)
+              disconnect_reason = '', last_seen_at = %1$s, updated_at = ?
+            WHERE online AND COALESCE(%1$s, connected_at, created_at) < ? AND id = ANY (?)
             RETURNING id
-            """;
+            """
+                    .formatted(LAST_SEEN);
+
+    /** A replica of a version that reads when agents were heard from their own rows only. */
+    static final String OLDER_REPLICA =
+            "SELECT id FROM replicas WHERE knew_online_agents_at IS DISTINCT FROM heartbeat_at LIMIT 1";
+
+    /** Returns those that are left for {@link #TOUCH}. */
+    static final String HEAR =
+            "SELECT id FROM online_agents_hear(?::uuid[], ?::text[]::timestamptz[]) AS id";
 
     /**
      * An agent that the sweeper took for lost while it went on talking (the database was away, so

@@ -229,7 +229,9 @@ public final class AgentStorePg implements AgentStore {
             Instant before, Instant now, Function<AgentId, AgentEvent> event) {
         return inPieces(
                 database.list(
-                        AgentSql.STALE, parameters -> parameters.instant(before), AgentStorePg::id),
+                        AgentSql.STALE,
+                        parameters -> parameters.instant(before).instant(before),
+                        AgentStorePg::id),
                 (jdbc, piece) -> {
                     List<AgentId> stale =
                             jdbc.list(
@@ -264,18 +266,32 @@ public final class AgentStorePg implements AgentStore {
     public List<AgentId> touchLastSeen(Map<AgentId, Instant> lastSeen) {
         // The oldest first: a flush can take many seconds, and those are the next to count as
         // silent.
-        return lastSeen.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue())
-                .gather(Gatherers.windowFixed(CHANGED_TOGETHER))
-                .flatMap(some -> touch(some).stream())
-                .toList();
+        List<AgentId> all =
+                lastSeen.entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        boolean isUpgrading =
+                database.one(AgentSql.OLDER_REPLICA, Jdbc.Binder.NONE, _ -> true).isPresent();
+        return touch(
+                AgentSql.TOUCH, isUpgrading ? all : touch(AgentSql.HEAR, all, lastSeen), lastSeen);
     }
 
-    private List<AgentId> touch(List<Map.Entry<AgentId, Instant>> seen) {
-        List<UUID> ids = seen.stream().map(each -> each.getKey().uuid()).toList();
-        List<String> times = seen.stream().map(each -> each.getValue().toString()).toList();
-        return database.list(
-                AgentSql.TOUCH, parameters -> parameters.uuids(ids).texts(times), AgentStorePg::id);
+    /** Returns those that the statement left out. */
+    private List<AgentId> touch(String sql, List<AgentId> agents, Map<AgentId, Instant> lastSeen) {
+        List<AgentId> left = new ArrayList<>();
+        for (int from = 0; from < agents.size(); from += CHANGED_TOGETHER) {
+            List<AgentId> some =
+                    agents.subList(from, Math.min(from + CHANGED_TOGETHER, agents.size()));
+            List<UUID> ids = some.stream().map(AgentId::uuid).toList();
+            List<String> times = some.stream().map(lastSeen::get).map(String::valueOf).toList();
+            left.addAll(
+                    database.list(
+                            sql,
+                            parameters -> parameters.uuids(ids).texts(times),
+                            AgentStorePg::id));
+        }
+        return left;
     }
 
     @Override

@@ -19,13 +19,14 @@ import java.util.stream.Collectors;
 public final class ReplicasPg implements Replicas {
     private static final String HEARTBEAT =
             """
-            INSERT INTO replicas (id, version, leader, connections, started_at, heartbeat_at)
-            VALUES (?, ?, ?, ?, ?, clock_timestamp())
+            INSERT INTO replicas (id, version, leader, connections, started_at, heartbeat_at, knew_online_agents_at)
+            SELECT ?, ?, ?, ?, ?, now, now FROM clock_timestamp() AS now
             ON CONFLICT (id) DO UPDATE SET
               version = excluded.version,
               leader = excluded.leader,
               connections = excluded.connections,
-              heartbeat_at = excluded.heartbeat_at
+              heartbeat_at = excluded.heartbeat_at,
+              knew_online_agents_at = excluded.knew_online_agents_at
             """;
 
     private static final String ALIVE =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentEventType;
+import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.Description;
@@ -21,10 +22,12 @@ import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.domain.RemoteConfigStatus;
 import dev.myriarch.domain.Severity;
 import dev.myriarch.json.Json;
+import dev.myriarch.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.TestDatabase;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -339,6 +342,101 @@ class AgentStorePgTest {
         STORE.touchLastSeen(Map.of(silent, swept.plusSeconds(1)));
         assertThat(read(silent).connection().online()).isTrue();
         assertThat(read(silent).connection().lastSeenAt()).contains(swept.plusSeconds(1));
+    }
+
+    private static AgentId online(String replica) {
+        AgentId id = registered();
+        AgentReports.online(STORE, id, replica, "websocket", "10.0.0.1", NOW);
+        return id;
+    }
+
+    /** What a replica of the version before reads. */
+    private static Instant lastSeenInRow(AgentId id) {
+        return DATABASE.database()
+                .one(
+                        "SELECT last_seen_at FROM agents WHERE id = ?",
+                        parameters -> parameters.uuid(id.uuid()),
+                        row -> row.instant("last_seen_at"))
+                .orElseThrow();
+    }
+
+    @Test
+    void aHeartbeatLeavesTheRowAloneUntilTheAgentGoesOfflineInAnyWay() {
+        AgentId leaves = online("aside-1");
+        AgentId losesItsReplica = online("aside-2");
+        AgentId fallsSilent = online("aside-3");
+        List<AgentId> all = List.of(leaves, losesItsReplica, fallsSilent);
+        Instant seen = NOW.plusSeconds(5);
+        for (AgentId id : all) {
+            assertThat(STORE.touchLastSeen(Map.of(id, seen))).isEmpty();
+            assertThat(STORE.touchLastSeen(Map.of(id, NOW))).isEmpty();
+            assertThat(read(id).connection().lastSeenAt()).contains(seen);
+            assertThat(lastSeenInRow(id)).isEqualTo(NOW);
+        }
+
+        Instant end = NOW.plusSeconds(100);
+        assertThat(AgentReports.offline(STORE, leaves, "aside-1", DisconnectCause.AGENT, end))
+                .isTrue();
+        assertThat(STORE.markReplicaOffline("aside-2", DisconnectCause.REPLICA_LOST, end))
+                .containsExactly(losesItsReplica);
+        assertThat(STORE.markStaleOffline(seen.plusSeconds(1), end, id -> event(id, "silent")))
+                .contains(fallsSilent);
+
+        assertThat(all).map(AgentStorePgTest::lastSeenInRow).containsOnly(seen);
+    }
+
+    @Test
+    void heartbeatsAreWrittenWhereAReplicaOfTheVersionBeforeReadsThem() {
+        AgentId id = online("newer");
+        ReplicasPg replicas = new ReplicasPg(DATABASE.database(), Duration.ofMinutes(1));
+        replicas.heartbeat("goes-back", "2", false, 0, NOW);
+        STORE.touchLastSeen(Map.of(id, NOW.plusSeconds(1)));
+        assertThat(lastSeenInRow(id)).isEqualTo(NOW);
+
+        // It crashed, and the version before has started under its name.
+        int _ =
+                DATABASE.database()
+                        .update(
+                                "UPDATE replicas SET heartbeat_at = clock_timestamp()",
+                                Jdbc.Binder.NONE);
+        STORE.touchLastSeen(Map.of(id, NOW.plusSeconds(20)));
+        replicas.remove("goes-back");
+
+        assertThat(lastSeenInRow(id)).isEqualTo(NOW.plusSeconds(20));
+        assertThat(STORE.markStaleOffline(NOW.plusSeconds(10), NOW, each -> event(each, "silent")))
+                .doesNotContain(id);
+    }
+
+    @Test
+    void theListIsSortedByHeartbeatsToo() {
+        AgentId early = online("sorted");
+        AgentId late = online("sorted");
+        Instant latest = NOW.plus(Duration.ofDays(9_000));
+        STORE.touchLastSeen(Map.of(early, latest.minusSeconds(2), late, latest));
+        AgentId offline = registered();
+        STORE.touchLastSeen(Map.of(offline, latest.minusSeconds(1)));
+
+        for (AgentQuery query :
+                List.of(AgentQuery.all(), AgentQuery.ofKinds(List.of("collector")))) {
+            assertThat(STORE.list(query.page("-lastSeenAt", 3, 0)).items())
+                    .map(Agent::id)
+                    .containsExactly(late, offline, early);
+        }
+    }
+
+    @Test
+    void aHeartbeatWaitsForNobodyWhoTakesItsAgentOffline() {
+        AgentId busy = online("locked");
+        AgentId other = online("locked");
+        Instant seen = NOW.plusSeconds(9);
+
+        assertThat(
+                        whileLocked(
+                                "UPDATE agents SET online = FALSE WHERE id = '%s' RETURNING id"
+                                        .formatted(busy),
+                                () -> STORE.touchLastSeen(Map.of(busy, seen, other, seen))))
+                .containsExactly(busy);
+        assertThat(read(other).connection().lastSeenAt()).contains(seen);
     }
 
     @Test

@@ -128,6 +128,30 @@ class GrowthPgTest {
     }
 
     @Test
+    void whoIsOnlineIsListedAside() {
+        assertThat(counted("agent_id", "online_agents"))
+                .containsExactlyInAnyOrderElementsOf(counted("id", "agents WHERE online"));
+    }
+
+    /** Autovacuum does this once a minute; a new column or index would ask for 30,000 rows. */
+    @Test
+    void tablesThatChangeAllTheTimeAreAnalyzedBySmallSamples() {
+        String busy =
+                "ANY ('{agents, agent_listing, agent_events, agent_components, online_agents,"
+                        + " troubled_collectors, rollout_targets}'::regclass[])";
+        assertThat(
+                        counted(
+                                "attrelid::regclass, attname, CASE WHEN attstattarget BETWEEN 0 AND 20 THEN 'is small' END",
+                                """
+                                pg_attribute LEFT JOIN pg_index ON indexrelid = attrelid
+                                WHERE attnum > 0 AND NOT attisdropped
+                                  AND (attrelid = %1$s OR indrelid = %1$s AND indkey[attnum - 1] = 0)
+                                """
+                                        .formatted(busy)))
+                .allSatisfy(column -> assertThat(column).endsWith("is small"));
+    }
+
+    @Test
     void agentsOfTokens() {
         UUID id = new UUID(0, 1);
         assertThat(
