@@ -133,6 +133,7 @@ final class Server {
                         opamp.server().handler());
         replicas.register();
         capabilities.forEach(capability -> capability.start(jobs));
+        HeapTrimming.start(jobs);
         listener.start();
         metricsListener.ifPresent(ThreadHttpServer::start);
         LOG.log(
