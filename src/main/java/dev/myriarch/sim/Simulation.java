@@ -4,7 +4,6 @@ import dev.myriarch.base.Value;
 import dev.myriarch.metrics.MetricRegistry;
 import dev.myriarch.sim.agent.Memory;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,7 @@ public final class Simulation implements Stage, AutoCloseable {
         // Each host may have an updater and be copied.
         dialer = options.target().dialer(3 * population.hosts().size());
         downloads = new Downloads(options.target().tls(), options.fakeDownloads());
-        turns = new Turns(population.connectRate());
+        turns = new Turns(population.connectRate(), clock, alarms::set);
         cast = new Cast(this, options);
         Optional<StateFile> state = options.state().map(StateFile::new);
         Map<UUID, Memory> remembered = state.map(StateFile::read).orElse(Map.of());
@@ -110,17 +109,7 @@ public final class Simulation implements Stage, AutoCloseable {
 
     @Override
     public void connectAfter(Player player, Duration delay) {
-        alarms.set(
-                clock.instant().plus(delay),
-                () -> {
-                    Instant now = clock.instant();
-                    Instant turn = turns.take(now);
-                    if (turn.isAfter(now)) {
-                        alarms.set(turn, () -> connect(player));
-                    } else {
-                        connect(player);
-                    }
-                });
+        alarms.set(clock.instant().plus(delay), () -> turns.take(() -> connect(player)));
     }
 
     private void connect(Player player) {

@@ -1,46 +1,87 @@
 package dev.myriarch.sim;
 
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 
 /** Spreads connections over time, except when everybody comes at once on purpose. Thread-safe. */
 final class Turns {
+    private final InstantSource clock;
+    private final BiConsumer<Instant, Runnable> alarms;
     private final ReentrantLock lock = new ReentrantLock();
+
+    /** While somebody waits, one alarm is set for {@link #next}. */
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+
     private volatile double perSecond;
     private Instant next = Instant.MIN;
-    private Instant rushUntil = Instant.MIN;
+    private volatile Instant rushUntil = Instant.MIN;
 
-    Turns(double perSecond) {
+    /**
+     * @param alarms runs something at a time, on a thread of its own
+     */
+    Turns(double perSecond, InstantSource clock, BiConsumer<Instant, Runnable> alarms) {
         this.perSecond = perSecond;
+        this.clock = clock;
+        this.alarms = alarms;
     }
 
-    /** Whoever has a turn already keeps it. */
+    /** Counts after the next turn, also for those who wait already. */
     void rate(double perSecond) {
         this.perSecond = perSecond;
     }
 
-    /** The time at which the next connection may begin. */
-    Instant take(Instant now) {
+    /** Runs {@code connect} when its turn has come; on this thread, if that is now. */
+    void take(Runnable connect) {
+        Instant now = clock.instant();
+        if (now.isBefore(rushUntil) || !joins(connect, now)) {
+            connect.run();
+        }
+    }
+
+    /** False when there is no need to wait. */
+    private boolean joins(Runnable connect, Instant now) {
         lock.lock();
         try {
-            if (now.isBefore(rushUntil)) {
-                return now;
+            if (waiting.isEmpty()) {
+                if (!next.isAfter(now)) {
+                    next = after(now);
+                    return false;
+                }
+                alarms.accept(next, this::release);
             }
-            Instant turn = next.isAfter(now) ? next : now;
-            next = turn.plusNanos((long) (1e9 / perSecond));
-            return turn;
+            waiting.add(connect);
+            return true;
         } finally {
             lock.unlock();
         }
     }
 
-    /** Until then nobody waits. */
-    void rush(Instant until) {
+    private void release() {
+        Instant now = clock.instant();
         lock.lock();
         try {
-            rushUntil = until;
+            while (!waiting.isEmpty() && !next.isAfter(now)) {
+                alarms.accept(next, waiting.remove());
+                next = after(next);
+            }
+            if (!waiting.isEmpty()) {
+                alarms.accept(next, this::release);
+            }
         } finally {
             lock.unlock();
         }
+    }
+
+    private Instant after(Instant turn) {
+        return turn.plusNanos((long) (1e9 / perSecond));
+    }
+
+    /** Until then nobody has to join the line. */
+    void rush(Instant until) {
+        rushUntil = until;
     }
 }

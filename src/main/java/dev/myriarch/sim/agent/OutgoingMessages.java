@@ -14,6 +14,9 @@ import java.util.UUID;
  * agent.
  */
 final class OutgoingMessages {
+    /** Heartbeats are due at so many moments of their interval: 50 ms apart for 30 s. */
+    private static final int STEPS = 600;
+
     private final long capabilities;
     private ByteString uid;
     private long sequence;
@@ -67,7 +70,14 @@ final class OutgoingMessages {
                                 .setSequenceNum(sequence++)
                                 .setCapabilities(capabilities)
                                 .build()));
-        heartbeatAt = heartbeat.isZero() ? Instant.MAX : now.plus(heartbeat);
+        heartbeatAt = heartbeat.isZero() ? Instant.MAX : nextHeartbeat(now);
+    }
+
+    /** A little early, with those of others: each alone would wake three threads of a simulator. */
+    private Instant nextHeartbeat(Instant now) {
+        Instant due = now.plus(heartbeat);
+        long step = heartbeat.toMillis() / STEPS;
+        return step == 0 ? due : Instant.ofEpochMilli(due.toEpochMilli() / step * step);
     }
 
     void add(Effect effect) {
