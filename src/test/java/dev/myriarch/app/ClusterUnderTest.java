@@ -30,9 +30,9 @@ final class ClusterUnderTest implements AutoCloseable {
     static final String TOKEN = "myra_" + "t".repeat(32);
 
     /** The classes of this process. */
-    static final String CLASS_PATH = System.getProperty("java.class.path");
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
 
-    static final Path HERE = Path.of("").toAbsolutePath();
+    private static final Path HERE = Path.of("").toAbsolutePath();
 
     private static final String SERVER = "dev.myriarch.app.Myriarchd";
 
@@ -113,12 +113,21 @@ final class ClusterUnderTest implements AutoCloseable {
     }
 
     static ProcessUnderTest launch(Map<String, String> environment, String... arguments) {
-        return ProcessUnderTest.start(
-                command(CLASS_PATH, SMALL, SERVER, List.of(arguments)), HERE, environment);
+        return launch(UnaryOperator.identity(), SMALL, SERVER, List.of(arguments), environment);
     }
 
-    /** The command for a program of ours. */
-    static List<String> command(
+    /** Starts a program of this build by the command that {@code wrapper} makes of its own. */
+    static ProcessUnderTest launch(
+            UnaryOperator<List<String>> wrapper,
+            List<String> options,
+            String program,
+            List<String> arguments,
+            Map<String, String> environment) {
+        return ProcessUnderTest.start(
+                wrapper.apply(command(CLASS_PATH, options, program, arguments)), HERE, environment);
+    }
+
+    private static List<String> command(
             String classPath, List<String> options, String program, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

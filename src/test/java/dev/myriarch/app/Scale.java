@@ -82,7 +82,7 @@ final class Scale implements Callable<Integer> {
             names = "--pace",
             paramLabel = "NUMBER",
             description =
-                    "Only so many agents a second come, so that the processors keep up. The replicas are filled one after the other, and share the number after a restart of all; rollouts have a maxConcurrent, and are approved one after the other.")
+                    "Only so many agents a second come, so that the processors keep up. The replicas are filled one after the other, also after a restart of all; rollouts have a maxConcurrent, and are approved one after the other.")
     private Optional<Integer> pace = Optional.empty();
 
     @Option(

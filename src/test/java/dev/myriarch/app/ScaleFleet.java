@@ -295,15 +295,19 @@ final class ScaleFleet implements AutoCloseable {
                                 updaters,
                                 replica + 1));
                 if (paced) {
-                    ScaleSimulator last = simulators.getLast();
-                    int share = shares.get(replica);
-                    await("a replica has its agents", () -> last.total("connected") == share);
+                    awaitFilled(replica);
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         awaitOnline();
+    }
+
+    private void awaitFilled(int place) {
+        await(
+                "a replica has its agents",
+                () -> simulators.get(place).total("connected") == shares.get(place));
     }
 
     private void awaitOnline() {
@@ -375,8 +379,11 @@ final class ScaleFleet implements AutoCloseable {
                 awaitBack(now, connections());
             }
             case RESTART -> {
+                for (int place = 0; paced && place < shares.size(); place++) {
+                    simulators.get(place).rate(rate);
+                    awaitFilled(place);
+                }
                 awaitBack(restarted, connections());
-                simulators.forEach(each -> each.rate(rate));
             }
             case ROLLING_RESTART -> IntStream.range(0, shares.size()).forEach(this::renew);
             case REPLICA_DIES -> replaceLeader();
@@ -433,8 +440,8 @@ final class ScaleFleet implements AutoCloseable {
     /** Returns when all replicas are ready again. */
     void restart() {
         if (paced) {
-            // All replicas are filled at once now, so they share the pace.
-            simulators.forEach(each -> each.rate(Math.ceilDiv(rate, shares.size())));
+            // Only a trickle, until it is the turn of their replica.
+            simulators.forEach(each -> each.rate(1));
         }
         List<Replica> stopped = replicas();
         stop(stopped);

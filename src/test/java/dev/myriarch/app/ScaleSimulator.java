@@ -30,9 +30,9 @@ final class ScaleSimulator implements AutoCloseable {
             URI endpoint, String token, Path profile, int agents, boolean updaters, int seed) {
         int port = ScaleFleet.freePort("127.0.0.1");
         control = URI.create("http://127.0.0.1:%d/control/".formatted(port));
-        List<String> command =
-                ClusterUnderTest.command(
-                        ClusterUnderTest.CLASS_PATH,
+        process =
+                ClusterUnderTest.launch(
+                        ScaleMachine::asService,
                         List.of(
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
@@ -49,11 +49,7 @@ final class ScaleSimulator implements AutoCloseable {
                                 "--seed=" + seed,
                                 "--output=json",
                                 "--log-level=error",
-                                "--control-listen=127.0.0.1:" + port));
-        process =
-                ProcessUnderTest.start(
-                        ScaleMachine.asService(command),
-                        ClusterUnderTest.HERE,
+                                "--control-listen=127.0.0.1:" + port),
                         Map.of("MYRIARCH_ENROLLMENT_TOKEN", token));
     }
 
