@@ -7,25 +7,37 @@ import org.junit.jupiter.api.Test;
 class HeapTrimmingTest {
     private final HeapTrimming trimming = new HeapTrimming();
 
-    private void settleAt(long bytes) {
-        for (int look = 0; look < HeapTrimming.STEADY_LOOKS; look++) {
-            assertThat(trimming.factorAfter(bytes)).isOne();
+    private void look(int times, long bytes, boolean collects) {
+        for (int look = 0; look < times; look++) {
+            assertThat(trimming.collectsAfter(bytes)).isEqualTo(collects);
         }
-        assertThat(trimming.factorAfter(bytes)).isEqualTo(HeapTrimming.SELDOM);
+    }
+
+    private void settleAt(long bytes) {
+        look(HeapTrimming.STEADY_LOOKS, bytes, true);
+        look(1, bytes, false);
     }
 
     @Test
-    void itGoesOnOftenAfterACrowdAndForAsLongAsItGivesMemoryBack() {
+    void itCollectsAfterACrowdAndForAsLongAsThatGivesMemoryBack() {
         settleAt(240);
-        assertThat(trimming.factorAfter(500)).isOne();
-        assertThat(trimming.factorAfter(400)).isOne();
+        look(3, 500, true);
+        look(3, 400, true);
         settleAt(250);
     }
 
     @Test
     void smallChangesCountOnceTheyAddUp() {
         settleAt(240);
-        assertThat(trimming.factorAfter(260)).isEqualTo(HeapTrimming.SELDOM);
-        assertThat(trimming.factorAfter(280)).isOne();
+        look(1, 260, false);
+        look(1, 280, true);
+    }
+
+    @Test
+    void itTriesAgainNowAndThen() {
+        settleAt(240);
+        look(HeapTrimming.RESTING_LOOKS - 1, 240, false);
+        look(2, 240, true);
+        look(HeapTrimming.RESTING_LOOKS, 240, false);
     }
 }
