@@ -1,6 +1,7 @@
 package dev.myriarch.agent.pg;
 
 import dev.myriarch.db.GivenRow;
+import java.util.List;
 
 /** The statements of {@link AgentStorePg}. */
 final class AgentSql {
@@ -120,6 +121,15 @@ final class AgentSql {
             WHERE (SELECT COALESCE(last_seen_at, connected_at, created_at) FROM agents WHERE id = agent_id) < ?
             ORDER BY id
             """;
+
+    /**
+     * Before {@link #STALE_OFFLINE}, which would not see a heartbeat that is stored while it runs.
+     * In the order in which a trigger locks them.
+     */
+    static final List<String> LOCK_WITH_HEARTBEATS =
+            List.of(
+                    "SELECT id FROM agents WHERE id = ANY (?) ORDER BY id FOR NO KEY UPDATE",
+                    "SELECT agent_id AS id FROM online_agents WHERE agent_id = ANY (?) FOR UPDATE");
 
     static final String STALE_OFFLINE =
             """

@@ -233,6 +233,13 @@ public final class AgentStorePg implements AgentStore {
                         parameters -> parameters.instant(before).instant(before),
                         AgentStorePg::id),
                 (jdbc, piece) -> {
+                    for (String lock : AgentSql.LOCK_WITH_HEARTBEATS) {
+                        List<AgentId> _ =
+                                jdbc.list(
+                                        lock,
+                                        parameters -> parameters.uuids(piece),
+                                        AgentStorePg::id);
+                    }
                     List<AgentId> stale =
                             jdbc.list(
                                     AgentSql.STALE_OFFLINE,

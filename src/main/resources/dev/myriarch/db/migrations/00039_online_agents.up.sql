@@ -17,11 +17,17 @@ ALTER TABLE replicas ADD COLUMN knew_online_agents_at timestamptz;
 -- Here and below: the table is nearly empty until a crowd comes, and a plan that is kept from then would read all of it.
 CREATE FUNCTION online_agents_note() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT
 SET enable_seqscan = off AS $$
+DECLARE
+  heard timestamptz;
 BEGIN
   IF NEW.online AND OLD.online IS NOT TRUE THEN
     INSERT INTO online_agents VALUES (NEW.id, NEW.last_seen_at);
   ELSIF OLD.online AND NOT NEW.online THEN
-    DELETE FROM online_agents WHERE agent_id = NEW.id;
+    DELETE FROM online_agents WHERE agent_id = NEW.id RETURNING heard_at INTO heard;
+    -- A replica of the version before has not taken it over, or it came after the statement had begun.
+    IF heard > COALESCE(NEW.last_seen_at, '-infinity') THEN
+      UPDATE agents SET last_seen_at = heard WHERE id = NEW.id;
+    END IF;
   END IF;
   RETURN NULL;
 END

@@ -25,10 +25,12 @@ import dev.myriarch.json.Json;
 import dev.myriarch.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
+import dev.myriarch.testing.Await;
 import dev.myriarch.testing.TestDatabase;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -405,6 +408,59 @@ class AgentStorePgTest {
         assertThat(lastSeenInRow(id)).isEqualTo(NOW.plusSeconds(20));
         assertThat(STORE.markStaleOffline(NOW.plusSeconds(10), NOW, each -> event(each, "silent")))
                 .doesNotContain(id);
+    }
+
+    @Test
+    void aHeartbeatIsKeptWhenAReplicaOfTheVersionBeforeTakesItsAgentOffline() {
+        AgentId id = online("reaped");
+        STORE.touchLastSeen(Map.of(id, NOW.plusSeconds(5)));
+
+        int _ =
+                DATABASE.database()
+                        .update(
+                                "UPDATE agents SET online = FALSE WHERE replica = 'reaped'",
+                                Jdbc.Binder.NONE);
+
+        assertThat(lastSeenInRow(id)).isEqualTo(NOW.plusSeconds(5));
+    }
+
+    @Test
+    void anAgentThatIsHeardWhileTheSweepWaitsStaysOnline() {
+        List<AgentId> both =
+                Stream.of(online("swept"), online("swept"))
+                        .sorted(Comparator.comparing(AgentId::toString))
+                        .toList();
+        AgentId silent = both.getFirst();
+        AgentId heard = both.getLast();
+        Instant now = NOW.plusSeconds(100);
+        Supplier<List<AgentId>> sweep =
+                () -> STORE.markStaleOffline(NOW.plusSeconds(10), now, id -> event(id, "silent"));
+
+        CompletableFuture<List<AgentId>> stale =
+                whileLocked(
+                        "SELECT FROM agents WHERE id = '%s' FOR UPDATE".formatted(silent),
+                        () -> {
+                            CompletableFuture<List<AgentId>> begun =
+                                    CompletableFuture.supplyAsync(
+                                            sweep, Thread::startVirtualThread);
+                            Await.until(
+                                    "the sweep waits",
+                                    Duration.ofSeconds(30),
+                                    AgentStorePgTest::somebodyWaitsForALock);
+                            assertThat(STORE.touchLastSeen(Map.of(heard, now))).isEmpty();
+                            return begun;
+                        });
+
+        assertThat(stale.join()).contains(silent).doesNotContain(heard);
+    }
+
+    private static boolean somebodyWaitsForALock() {
+        return DATABASE.database()
+                .one(
+                        "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' LIMIT 1",
+                        Jdbc.Binder.NONE,
+                        _ -> true)
+                .isPresent();
     }
 
     @Test
