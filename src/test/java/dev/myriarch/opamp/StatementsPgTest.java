@@ -256,11 +256,15 @@ final class StatementsPgTest {
 
         assertThat(taken())
                 .containsExactly(
-                        "SELECT agents",
+                        "SELECT online_agents",
                         "BEGIN",
+                        "SELECT agents",
+                        "SELECT online_agents",
                         "UPDATE agents",
                         "INSERT agent_events",
                         "BEGIN",
+                        "SELECT agents",
+                        "SELECT online_agents",
                         "UPDATE agents",
                         "INSERT agent_events");
         assertThat(silent).hasSize(260);

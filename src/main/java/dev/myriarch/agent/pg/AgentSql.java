@@ -116,9 +116,8 @@ final class AgentSql {
     /** Looks at the rows of only those agents whose heartbeats are old. */
     static final String STALE =
             """
-            WITH quiet AS MATERIALIZED (SELECT agent_id FROM online_agents WHERE (heard_at < ?) IS NOT FALSE)
-            SELECT agent_id AS id FROM quiet
-            WHERE (SELECT COALESCE(last_seen_at, connected_at, created_at) FROM agents WHERE id = agent_id) < ?
+            SELECT agent_id AS id FROM online_agents WHERE (heard_at < ?) IS NOT FALSE
+              AND (SELECT COALESCE(last_seen_at, connected_at, created_at) FROM agents WHERE id = agent_id) < ?
             ORDER BY id
             """;
 

@@ -133,6 +133,19 @@ class GrowthPgTest {
                 .containsExactlyInAnyOrderElementsOf(counted("id", "agents WHERE online"));
     }
 
+    @Test
+    void theSweepReadsNoRowOfAnAgentThatWasHeard() {
+        long online = Long.parseLong(counted("count(*)", "agents WHERE online").getFirst());
+
+        assertThat(
+                        RowsRead.by(
+                                DATABASE,
+                                AgentSql.STALE,
+                                parameters ->
+                                        parameters.instant(Instant.EPOCH).instant(Instant.EPOCH)))
+                .isEqualTo(online);
+    }
+
     /** Autovacuum does this once a minute; a new column or index would ask for 30,000 rows. */
     @Test
     void tablesThatChangeAllTheTimeAreAnalyzedBySmallSamples() {
