@@ -113,12 +113,14 @@ final class AgentSql {
             """
                     .formatted(LAST_SEEN);
 
-    /** Looks at the rows of only those agents whose heartbeats are old. */
+    /**
+     * Looks at the rows of only those agents whose heartbeats are old. In no order, or it would go
+     * through the whole index.
+     */
     static final String STALE =
             """
             SELECT agent_id AS id FROM online_agents WHERE (heard_at < ?) IS NOT FALSE
               AND (SELECT COALESCE(last_seen_at, connected_at, created_at) FROM agents WHERE id = agent_id) < ?
-            ORDER BY id
             """;
 
     /**
