@@ -3,6 +3,7 @@ package dev.myriarch.app;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.myriarch.cluster.Job;
 import dev.myriarch.cluster.JobRunner;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
@@ -29,12 +30,24 @@ final class HeapTrimming {
     /** A heap that changes by less than one part in so many is as it was. */
     private static final int NOTICED = 8;
 
+    /** So many collections between two looks are not those of an idle server. */
+    private static final int BUSY = 2;
+
     private long steadyBytes;
+    private long collectionsBefore;
     private int looksToGo;
 
-    /** Whether it collects until the next look, now that the heap has taken so much memory. */
-    boolean collectsAfter(long bytes) {
-        if (Math.abs(bytes - steadyBytes) > steadyBytes / NOTICED) {
+    /**
+     * Whether it collects until the next look. A crowd may fit into the heap as it is, which has
+     * not been trimmed for all that.
+     *
+     * @param bytes that the heap has taken
+     * @param collections since the start
+     */
+    boolean collectsAfter(long bytes, long collections) {
+        boolean wasBusy = collections - collectionsBefore >= BUSY;
+        collectionsBefore = collections;
+        if (wasBusy || Math.abs(bytes - steadyBytes) > steadyBytes / NOTICED) {
             steadyBytes = bytes;
             looksToGo = STEADY_LOOKS;
         } else if (--looksToGo == -RESTING_LOOKS) {
@@ -52,14 +65,20 @@ final class HeapTrimming {
             return;
         }
         HeapTrimming trimming = new HeapTrimming();
-        jobs.start(
-                Job.everywhere(
-                        "trim-heap",
-                        LOOK,
-                        () -> {
-                            long bytes = Runtime.getRuntime().totalMemory();
-                            java.setVMOption(
-                                    OPTION, trimming.collectsAfter(bytes) ? interval : OFF);
-                        }));
+        Job.Work look =
+                () -> {
+                    boolean collects =
+                            trimming.collectsAfter(
+                                    Runtime.getRuntime().totalMemory(), collections());
+                    java.setVMOption(OPTION, collects ? interval : OFF);
+                };
+        jobs.start(Job.everywhere("trim-heap", LOOK, look));
+    }
+
+    private static long collections() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .filter(collector -> collector.getName().equals("G1 Young Generation"))
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum();
     }
 }

@@ -6,10 +6,11 @@ import org.junit.jupiter.api.Test;
 
 class HeapTrimmingTest {
     private final HeapTrimming trimming = new HeapTrimming();
+    private long collections;
 
     private void look(int times, long bytes, boolean collects) {
         for (int look = 0; look < times; look++) {
-            assertThat(trimming.collectsAfter(bytes)).isEqualTo(collects);
+            assertThat(trimming.collectsAfter(bytes, ++collections)).isEqualTo(collects);
         }
     }
 
@@ -24,6 +25,15 @@ class HeapTrimmingTest {
         look(3, 500, true);
         look(3, 400, true);
         settleAt(250);
+    }
+
+    @Test
+    void itCollectsAfterACrowdThatFittedIntoTheHeap() {
+        settleAt(380);
+
+        collections += 4;
+
+        settleAt(380);
     }
 
     @Test
