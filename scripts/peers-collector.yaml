@@ -26,6 +26,6 @@ extensions:
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/extension/healthcheckextension v0.164.1
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/extension/storage/filestorage v0.164.1
 providers:
-  - gomod: go.opentelemetry.io/collector/confmap/provider/envprovider v1.73.0
-  - gomod: go.opentelemetry.io/collector/confmap/provider/fileprovider v1.73.0
-  - gomod: go.opentelemetry.io/collector/confmap/provider/yamlprovider v1.73.0
+  - gomod: go.opentelemetry.io/collector/confmap/provider/envprovider v1.70.0
+  - gomod: go.opentelemetry.io/collector/confmap/provider/fileprovider v1.70.0
+  - gomod: go.opentelemetry.io/collector/confmap/provider/yamlprovider v1.70.0
