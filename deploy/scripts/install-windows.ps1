@@ -7,6 +7,7 @@ param(
     [string]$Server = '',
     [string]$TokenFile = '',
     [string]$CaFile = '',
+    [string]$FallbackConfig = '',
     [string]$Fleet = '',
     [string]$CollectorVersion = '',
     [string]$PlanWait = '',
@@ -48,6 +49,8 @@ $ProgressPreference = 'SilentlyContinue'
 $DefaultCollectorVersion = '0.161.0'
 $Releases = 'https://github.com/open-telemetry/opentelemetry-collector-releases/releases'
 $Issuer = 'https://token.actions.githubusercontent.com'
+# SHA-256 of the nop configuration that older installers write to fallback.yaml.
+$PlaceholderFallback = 'b5e74f1aa35dd683fc6969439cfd8b7102be5a8937798d1e365664f9a0d74121'
 $MostPlanBytes = 8192
 $MostDownloadBytes = 1073741824
 $VersionPattern = '[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}(-[0-9A-Za-z.-]{1,64})?'
@@ -198,7 +201,7 @@ function Assert-Values {
 }
 
 function Read-Token {
-    foreach ($file in @($TokenFile, $CaFile, $TrustedRoot)) {
+    foreach ($file in @($TokenFile, $CaFile, $TrustedRoot, $FallbackConfig)) {
         if ($file -ne '' -and -not (Test-Path -LiteralPath $file -PathType Leaf)) {
             Stop-Install 'file_unreadable' "$file cannot be read"
         }
@@ -715,10 +718,13 @@ function Expand-Template([string]$Name, [string]$Supervisor, $Values) {
 }
 
 function Set-Settings($Chosen, [string]$Endpoint, [string]$Token, [bool]$Updater) {
-    $copies = @{ 'ca.pem' = $CaFile; 'trusted_root.json' = $TrustedRoot }
+    $copies = @{ 'ca.pem' = $CaFile; 'trusted_root.json' = $TrustedRoot; 'fallback.yaml' = $FallbackConfig }
     foreach ($name in $copies.Keys) {
         if ($copies[$name] -ne '') { Set-Text (Join-Path $Settings $name) ([System.IO.File]::ReadAllText($copies[$name])) }
     }
+    $fallback = Join-Path $Settings 'fallback.yaml'
+    $hasFallback = $FallbackConfig -ne '' -or ((Test-Path -LiteralPath $fallback) -and
+        (Get-FileHash -LiteralPath $fallback -Algorithm SHA256).Hash -ne $PlaceholderFallback)
     $values = @{
         ENDPOINT = $Endpoint
         CA_FILE = $(if ($CaFile -ne '') { Join-Path $Settings 'ca.pem' })
@@ -726,7 +732,8 @@ function Set-Settings($Chosen, [string]$Endpoint, [string]$Token, [bool]$Updater
         COLLECTOR = $ActiveProgram
         INSTALL_DIR = $CollectorHome
         HEALTH_CONFIG = Join-Path $Settings 'health.yaml'
-        FALLBACK_CONFIG = Join-Path $Settings 'fallback.yaml'
+        FALLBACK_BASE = Join-Path $Settings 'fallback-base.yaml'
+        FALLBACK_CONFIG = $(if ($hasFallback) { $fallback })
         SUPERVISOR_STATE = Join-Path $Data 'supervisor'
         UPDATER_STATE = Join-Path $Data 'updater'
         TOKEN_FILE = Join-Path $Settings 'enrollment-token'
@@ -742,13 +749,11 @@ function Set-Settings($Chosen, [string]$Endpoint, [string]$Token, [bool]$Updater
         ENVIRONMENT = $Environment
     }
     $supervisor = $Chosen['supervisor.version']
-    foreach ($name in @('health.yaml', 'fallback.yaml')) {
-        $file = Join-Path $Settings $name
-        # What people made of the fallback stays.
-        if ($name -eq 'fallback.yaml' -and (Test-Path -LiteralPath $file)) { continue }
-        Set-Text $file (Expand-Template $name $supervisor $values)
+    $names = @('health.yaml', 'supervisor.yaml')
+    if ($hasFallback) { $names = @('fallback-base.yaml') + $names }
+    foreach ($name in $names) {
+        Set-Text (Join-Path $Settings $name) (Expand-Template $name $supervisor $values)
     }
-    Set-Text (Join-Path $Settings 'supervisor.yaml') (Expand-Template 'supervisor.yaml' $supervisor $values)
     if ($Updater) {
         Set-Text (Join-Path $Settings 'updater.yaml') (Expand-Template 'updater.yaml' $supervisor $values)
         Set-Text (Join-Path $Settings 'enrollment-token') "$Token`n"
@@ -909,7 +914,7 @@ function Enable-Services([string]$Token, [bool]$Updater) {
 }
 
 # .NET does not know the folder in which PowerShell is.
-foreach ($option in @('TokenFile', 'CaFile', 'TrustedRoot', 'Verifier', 'Root')) {
+foreach ($option in @('TokenFile', 'CaFile', 'FallbackConfig', 'TrustedRoot', 'Verifier', 'Root')) {
     $given = Get-Variable -Name $option
     if ($given.Value -ne '') { $given.Value = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($given.Value) }
 }
@@ -933,7 +938,7 @@ $Data = Join-Path $DataHome 'data'
 $Tar = "$env:SystemRoot\System32\tar.exe"
 
 if ($Help) {
-    Get-Content -LiteralPath $PSCommandPath -TotalCount 37
+    Get-Content -LiteralPath $PSCommandPath -TotalCount 38
     exit 0
 }
 try {

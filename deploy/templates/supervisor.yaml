@@ -21,7 +21,9 @@ agent:
   bootstrap_timeout: 15s
   validate_config: true
   automatic_config_rollback: true # @@SINCE 0.159.0@@
-  startup_fallback_configs: ['@@FALLBACK_CONFIG@@'] # @@SINCE 0.159.0@@
+  collector_crash_log_snippet_kib: 3 # @@SINCE 0.157.0@@
+  stop_grace_period: 30s # @@SINCE 0.164.1@@
+  startup_fallback_configs: ['@@FALLBACK_BASE@@', '@@HEALTH_CONFIG@@', '@@FALLBACK_CONFIG@@'] # @@SINCE 0.159.0@@
   description:
     non_identifying_attributes:
       site.type: '@@SITE_TYPE@@'

@@ -3,8 +3,10 @@
 
 ACCOUNT=otelcol
 UNITS='otelcol-supervisor.service myriarch-updater.service'
-OWN_FILES='ca.pem enrollment-token fallback.yaml health.yaml myriarch.env supervisor.yaml
-  trusted_root.json updater.yaml'
+OWN_FILES='ca.pem enrollment-token fallback.yaml fallback-base.yaml health.yaml myriarch.env
+  supervisor.yaml trusted_root.json updater.yaml'
+# SHA-256 of the nop configuration that older installers write to fallback.yaml.
+PLACEHOLDER_FALLBACK=b5e74f1aa35dd683fc6969439cfd8b7102be5a8937798d1e365664f9a0d74121
 
 # Everything that can be known before a server is asked, so that no token leaves a host on which the
 # installation must not go on.
@@ -126,18 +128,24 @@ write_file() {
 }
 
 write_settings() {
-  local ca='' trusted=''
+  local ca='' trusted='' fallback=''
   [ -z "$ca_file" ] || { put_file "$ca_file" "$settings/ca.pem" 644 0:0 && ca=/etc/myriarch/ca.pem; }
   [ -z "$trusted_root" ] || {
     put_file "$trusted_root" "$settings/trusted_root.json" 644 0:0 && trusted=/etc/myriarch/trusted_root.json
   }
+  [ -z "$fallback_config" ] || put_file "$fallback_config" "$settings/fallback.yaml" 640 "0:${group:-0}"
+  if has_fallback; then
+    fallback=/etc/myriarch/fallback.yaml
+    put_file "$deploy/templates/fallback-base.yaml" "$settings/fallback-base.yaml" 644 0:0
+  fi
   cat >"$work/values" <<VALUES
 ENDPOINT=$opamp_endpoint
 CA_FILE=$ca
 COLLECTOR=/opt/myriarch/collector/current/otelcol-contrib
 INSTALL_DIR=/opt/myriarch/collector
 HEALTH_CONFIG=/etc/myriarch/health.yaml
-FALLBACK_CONFIG=/etc/myriarch/fallback.yaml
+FALLBACK_BASE=/etc/myriarch/fallback-base.yaml
+FALLBACK_CONFIG=$fallback
 SUPERVISOR_STATE=/var/lib/otelcol/supervisor
 UPDATER_STATE=/var/lib/myriarch-updater
 TOKEN_FILE=/etc/myriarch/enrollment-token
@@ -160,7 +168,6 @@ VALUES
     echo '# Further secrets of the collector, as NAME=value; they stay when the installer runs again.' >"$work/env"
     put_file "$work/env" "$settings/myriarch.env" 600 0:0
   fi
-  [ -f "$settings/fallback.yaml" ] || put_file "$deploy/templates/fallback.yaml" "$settings/fallback.yaml" 644 0:0
   put_file "$deploy/templates/health.yaml" "$settings/health.yaml" 644 0:0
   render supervisor.yaml
   put_folder "$units" 755 0:0
@@ -172,10 +179,25 @@ VALUES
   fi
 }
 
-# Writes a template with the values of this host. A line whose value is empty is left out, and so is
-# one that ends in "# @@SINCE V@@" or "# @@BEFORE V@@" when the supervisor is older, or is not.
+# True when the operator gave a fallback. A supervisor that has one reports its configuration as failed
+# after any collector exit in the first 30 s of a start, so other hosts get none.
+has_fallback() {
+  [ -n "$fallback_config" ] || {
+    [ -f "$settings/fallback.yaml" ] && [ "$(sha256sum <"$settings/fallback.yaml")" != "$PLACEHOLDER_FALLBACK  -" ]
+  }
+}
+
+# Installs the template $1 with the values of this host.
 render() {
-  awk -v supervisor="$supervisor_version" '
+  expand_template "$deploy/templates/$1" "$work/values" "$supervisor_version" >"$work/$1"
+  put_file "$work/$1" "$settings/$1" 644 0:0
+}
+
+# Prints the template $1 with the NAME=value lines of the file $2, for the supervisor version $3. A line
+# whose value is empty is left out, and so is one that ends in "# @@SINCE V@@" or "# @@BEFORE V@@" when
+# the supervisor is older, or is not.
+expand_template() {
+  awk -v supervisor="$3" '
     function older(one, other,   a, b, i) {
       split(one, a, /[.-]/)
       split(other, b, /[.-]/)
@@ -197,8 +219,7 @@ render() {
         $0 = substr($0, RSTART + RLENGTH)
       }
       print line $0
-    }' "$work/values" "$deploy/templates/$1" >"$work/$1"
-  put_file "$work/$1" "$settings/$1" 644 0:0
+    }' "$2" "$1"
 }
 
 start_services() {

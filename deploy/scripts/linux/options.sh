@@ -27,6 +27,7 @@ Without one, from the releases of OpenTelemetry or a mirror:
 The host:
   --token-file FILE          holds the enrollment token and nothing else
   --ca-file FILE             CA of the server's certificate (PEM)
+  --fallback-config FILE     collector configuration to run until the first one arrives from the server
   --site-type, --site-id     required; --site-name, --site-country, --site-region, --site-timezone,
                              --environment: what the collector reports about its site
   --trusted-root FILE        trusted_root.json of another Sigstore
@@ -45,7 +46,7 @@ read_options() {
   trusted_root='' verifier='' insecure=0 supervisor_version='' release_base_url=''
   verify_signatures='' with_updater=0 allow_downgrade=false minimum_version=''
   site_type='' site_id='' site_name='' site_country='' site_region='' site_timezone=''
-  environment='' dry_run=0 root='' no_start=0 uninstall=0 purge=0 version_source=''
+  environment='' dry_run=0 root='' no_start=0 uninstall=0 purge=0 version_source='' fallback_config=''
   while [ $# -gt 0 ]; do
     case $1 in
       --help | -h)
@@ -63,7 +64,7 @@ read_options() {
         --opamp-endpoint | --trusted-root | --verifier | --supervisor-version | \
         --release-base-url | --verify-signatures | --updater-minimum-version | --root | \
         --site-type | --site-id | --site-name | --site-country | --site-region | \
-        --site-timezone | --environment)
+        --site-timezone | --environment | --fallback-config)
         [ $# -gt 1 ] && [ -n "$2" ] || fail option_invalid "$1 needs a value"
         set_option "$1" "$2"
         shift
@@ -79,6 +80,7 @@ set_option() {
     --server) server=${2%/} ;;
     --token-file) token_file=$2 ;;
     --ca-file) ca_file=$2 ;;
+    --fallback-config) fallback_config=$2 ;;
     --fleet) fleet=$2 ;;
     --collector-version) collector_version=${2#v} ;;
     --plan-wait) plan_wait=$2 ;;
@@ -194,7 +196,7 @@ check_values() {
 read_token() {
   [ -f "$token_file" ] && [ -r "$token_file" ] ||
     fail file_unreadable "--token-file $token_file cannot be read"
-  for file in "$ca_file" "$trusted_root"; do
+  for file in "$ca_file" "$trusted_root" "$fallback_config"; do
     [ -z "$file" ] || { [ -f "$file" ] && [ -r "$file" ]; } || fail file_unreadable "$file cannot be read"
   done
   token=

@@ -69,7 +69,7 @@ class LinuxInstallerServerTest {
         assertThat(settings.resolve("supervisor.yaml"))
                 .content()
                 .contains("'wss://localhost:", "site.id: '0042'", "automatic_config_rollback")
-                .doesNotContain("@@", "reports_remote_config", "site.name");
+                .doesNotContain("@@", "reports_remote_config", "site.name", "fallback");
         assertThat(settings.resolve("enrollment-token")).hasContent(InstallServer.TOKEN);
         assertThat(
                         PosixFilePermissions.toString(
@@ -99,12 +99,10 @@ class LinuxInstallerServerTest {
                 .contains("\"os\":\"linux\"", "\"site.id\":\"0042\"")
                 .doesNotContain("myre_");
 
-        Files.writeString(settings.resolve("fallback.yaml"), "# ours\n");
         Result second = installer.install("bash");
 
         assertThat(second.status()).as(second.text()).isZero();
         assertThat(second.output()).anyMatch(line -> line.startsWith("nothing to change"));
-        assertThat(settings.resolve("fallback.yaml")).hasContent("# ours");
 
         server.next(text(beforeTheRollout()));
         Result third = installer.install("dash");
