@@ -7,6 +7,7 @@ import dev.myriarch.agent.UpdateAttempt.State;
 import dev.myriarch.agent.UpdateAttempt.Step;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
+import dev.myriarch.testing.Seeds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -188,7 +189,7 @@ class UpdateAttemptsTest {
 
     @Test
     void noTreeFails() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         int found = 0;
         for (int i = 0; i < 20_000; i++) {

@@ -3,13 +3,14 @@ package dev.myriarch.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.Brand;
+import dev.myriarch.testing.Seeds;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 final class TokensTest {
     @Test
     void aNewTokenHasItsPrefixAndThirtyTwoRandomCharacters() {
-        RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
+        RandomGenerator random = Seeds.random();
 
         String token = Tokens.create(Brand.API_TOKEN_PREFIX, random);
 

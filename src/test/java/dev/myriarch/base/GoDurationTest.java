@@ -3,6 +3,7 @@ package dev.myriarch.base;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.Vectors;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ class GoDurationTest {
 
     @Test
     void everyDurationReadsBackAsItWasWritten() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int i = 0; i < 2_000; i++) {
             GoDuration duration = new GoDuration(random.nextLong() >> random.nextInt(64));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.Vectors;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ class GoFloatTest {
 
     @Test
     void everyFormReadsBackToTheSameNumber() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int i = 0; i < 2_000; i++) {
             double number = Double.longBitsToDouble(random.nextLong());

@@ -3,6 +3,7 @@ package dev.myriarch.base;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.myriarch.testing.Seeds;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ final class LineDiffTest {
 
     @Test
     void hunksTurnOneTextIntoTheOther() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
             String before = text(random);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.Deaf;
 import dev.myriarch.testing.LogCapture;
+import dev.myriarch.testing.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -281,7 +282,7 @@ class JobRunnerTest {
 
     @Test
     void pausesDoubleUpToTheLongest() {
-        long seed = System.nanoTime();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
         int[] expected = {1, 2, 4, 8, 16, 30, 30, 30};

@@ -7,6 +7,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.blueprint.Origin;
 import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonException;
+import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,7 +191,7 @@ final class ObjectDescriptionTest {
     @ParameterizedTest
     @EnumSource(ObjectKind.class)
     void theSchemaAndTheReaderAgreeOnDamagedObjects(ObjectKind kind) {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         int refused = 0;
         for (int round = 0; round < 400; round++) {

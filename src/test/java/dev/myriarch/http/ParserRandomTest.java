@@ -2,6 +2,7 @@ package dev.myriarch.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -28,7 +29,7 @@ class ParserRandomTest {
 
     @Test
     void damageHasOneOutcomeHoweverItIsCut() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         int accepted = 0;
         for (int round = 0; round < 10_000; round++) {

@@ -3,6 +3,7 @@ package dev.myriarch.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.live.Coalescer.Verdict;
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,7 @@ final class CoalescerTest {
 
     @Test
     void noKeyIsSentTwiceWithinASecondAndNoChangeIsLost() {
-        long seed = System.nanoTime();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         Coalescer<Integer> many = new Coalescer<>(Duration.ofSeconds(1), 100);
         SettableClock clock = new SettableClock(NOW);

@@ -8,6 +8,7 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.testing.Recording;
+import dev.myriarch.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -87,7 +88,7 @@ class FramingTest {
 
     @Test
     void randomBytesNeverEscapeAsAnException() {
-        long seed = System.nanoTime();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             byte[] bytes = new byte[random.nextInt(60)];

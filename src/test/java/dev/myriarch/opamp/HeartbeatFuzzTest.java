@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.myriarch.opamp.AgentMessage.Report;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.testing.Recording;
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.TestRedactor;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ class HeartbeatFuzzTest {
 
     @Test
     void whatIsTakenForAHeartbeatIsOneAndReadAlike() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         int taken = 0;
         for (int round = 0; round < ROUNDS; round++) {

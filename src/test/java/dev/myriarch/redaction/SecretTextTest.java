@@ -2,6 +2,7 @@ package dev.myriarch.redaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.TestRedactor;
 import java.util.List;
 import java.util.Random;
@@ -181,7 +182,7 @@ class SecretTextTest {
                         "4711",
                         "?",
                         "/");
-        long seed = System.nanoTime();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             StringBuilder text = new StringBuilder();

@@ -3,6 +3,7 @@ package dev.myriarch.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -102,7 +103,7 @@ class HostileTemplateTest {
 
     @Test
     void randomFragmentsNeverBreakTheParser() {
-        long seed = System.nanoTime();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         String[] fragments = {
             "[[",

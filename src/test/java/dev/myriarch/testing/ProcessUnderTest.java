@@ -13,9 +13,13 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A process that a test starts, with what it printed. Closing kills it and its children, so that
- * nothing outlives a test.
+ * nothing outlives a test. It receives SIGINT even when the tests run as a background job.
  */
 public final class ProcessUnderTest implements AutoCloseable {
+    static {
+        InterruptSignal.stopIgnoring();
+    }
+
     private final Process process;
     private final ReentrantLock lock = new ReentrantLock();
     private final List<String> output = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.myriarch.websocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -229,7 +230,7 @@ class CompressedMessageTest {
 
     @Test
     void randomMessagesGoThereAndBack() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int i = 0; i < 300; i++) {
             byte[] message = new byte[256 + random.nextInt(5000)];

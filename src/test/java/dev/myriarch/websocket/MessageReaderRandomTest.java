@@ -2,6 +2,7 @@ package dev.myriarch.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
@@ -13,7 +14,7 @@ class MessageReaderRandomTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void damageHasOneOutcomeHoweverItIsCut(boolean compression) {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
             byte[] bytes = frames(random);

@@ -2,6 +2,7 @@ package dev.myriarch.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ class RestingRandomTest {
     }
 
     private static void bothWays(Side side) throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         int rests = 0;
         int most = 0;

@@ -8,6 +8,7 @@ import dev.myriarch.http.HttpLimits;
 import dev.myriarch.http.TestServer;
 import dev.myriarch.http.TlsFiles;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -267,7 +268,7 @@ class RestingServerTest {
     @Test
     void loopAndThreadsTakeTurnsUnderLoad() throws Exception {
         TestServer server = start(PATIENT);
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         List<Callable<Boolean>> conversations = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             RawPeer peer = peer(server);

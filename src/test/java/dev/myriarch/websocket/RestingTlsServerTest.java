@@ -6,6 +6,7 @@ import dev.myriarch.http.HttpLimits;
 import dev.myriarch.http.TestServer;
 import dev.myriarch.http.TlsFiles;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +91,7 @@ class RestingTlsServerTest {
 
     @Test
     void recordsMayArriveInPieces() throws Exception {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         try (SSLSocket socket = secured(new CuttingSocket(server.http().getAddress(), random));
                 RawPeer peer = RawPeer.over(socket, RawPeer.HANDSHAKE)) {

@@ -2,6 +2,7 @@ package dev.myriarch.websocket;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.myriarch.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ class Utf8ValidatorTest {
 
     @Test
     void randomBytesAreJudgedAsTheJdkDoes() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int i = 0; i < 100_000; i++) {
             byte[] bytes = new byte[1 + random.nextInt(6)];

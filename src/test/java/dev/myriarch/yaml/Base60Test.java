@@ -3,6 +3,7 @@ package dev.myriarch.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ final class Base60Test {
 
     @Test
     void itAcceptsWhatTheExpressionAccepts() {
-        long seed = System.nanoTime();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         String characters = "+-0159_:::.x";
         int matching = 0;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.Vectors;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ class CanonicalYamlTest {
 
     @Test
     void theOrderOfTheEntriesDoesNotMatter() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             List<String> keys = new ArrayList<>();

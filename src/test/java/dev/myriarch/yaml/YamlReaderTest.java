@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.Vectors;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -85,7 +86,7 @@ class YamlReaderTest {
 
     @Test
     void textsWithEveryLineEndReadBackFromTheirCanonicalForm() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         List<String> parts =
                 List.of(
@@ -290,7 +291,7 @@ class YamlReaderTest {
 
     @Test
     void noiseGivesAYamlExceptionOrAValue() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         String alphabet = "ab1:-?[]{},&*!|>'\"%@#\\ \n\t~<.\r0x\u0085\u2028é😀\uFEFF\u0000";
         int[] characters = alphabet.codePoints().toArray();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.testing.GoldenFiles;
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.Vectors;
 import dev.myriarch.yaml.YamlException;
 import dev.myriarch.yaml.YamlLimits;
@@ -62,7 +63,7 @@ final class YamlFormatterTest {
 
     @Test
     void nothingIsLostAndTheSecondTimeChangesNothing() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.get();
         Random random = new Random(seed);
         int changed = 0;
         for (int round = 0; round < 500; round++) {
