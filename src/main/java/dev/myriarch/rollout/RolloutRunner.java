@@ -43,6 +43,7 @@ public final class RolloutRunner {
     private final Supplier<UUID> newId;
     private final Outside outside;
     private final Ticks ticks;
+    private final BoundedCycle<String> planning;
 
     /** The stores that the runner reads and writes. */
     public record Stores(
@@ -82,6 +83,7 @@ public final class RolloutRunner {
         this.serverTimezone = serverTimezone;
         this.newId = newId;
         this.outside = outside;
+        this.planning = new BoundedCycle<>("planning of configuration rollouts", clock);
         this.ticks =
                 new Ticks(stores.views(), clock, this::around, decision -> write(decision, SYSTEM));
     }
@@ -94,11 +96,8 @@ public final class RolloutRunner {
         if (current.isEmpty()) {
             return;
         }
-        List<RuntimeException> failures = new ArrayList<>();
-        for (String fleet : stores.views().fleetsWithOpenConfigs()) {
-            attempt(failures, () -> planConfigs(current.get(), fleet));
-        }
-        rethrow(failures);
+        planning.run(
+                stores.views().fleetsWithOpenConfigs(), fleet -> planConfigs(current.get(), fleet));
     }
 
     private void planConfigs(Snapshot current, String fleet) {

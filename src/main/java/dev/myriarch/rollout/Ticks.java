@@ -6,10 +6,11 @@ import dev.myriarch.rollout.RolloutViews.Moving;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +38,7 @@ final class Ticks {
     private final InstantSource clock;
     private final Function<RolloutId, Surroundings> surroundings;
     private final Predicate<Decision> write;
+    private final BoundedCycle<RolloutId> cycle;
 
     /** Held for a whole tick: news that one tick has read, another would miss. */
     private final ReentrantLock turn = new ReentrantLock();
@@ -67,21 +69,20 @@ final class Ticks {
         this.clock = clock;
         this.surroundings = surroundings;
         this.write = write;
+        this.cycle = new BoundedCycle<>("the rollout tick", clock);
     }
 
     void tick() {
-        List<RuntimeException> failures = new ArrayList<>();
         turn.lock();
         try {
-            for (Moving rollout : listen()) {
-                if (!isQuiet(rollout)) {
-                    RolloutRunner.attempt(failures, () -> advance(rollout));
-                }
-            }
+            Map<RolloutId, Moving> due = new LinkedHashMap<>();
+            listen().stream()
+                    .filter(rollout -> !isQuiet(rollout))
+                    .forEach(rollout -> due.put(rollout.id(), rollout));
+            cycle.run(due.keySet(), id -> advance(Objects.requireNonNull(due.get(id))));
         } finally {
             turn.unlock();
         }
-        RolloutRunner.rethrow(failures);
     }
 
     /**
@@ -99,7 +100,9 @@ final class Ticks {
 
     /** When to look at one of them again, also without an event. */
     Optional<Instant> next() {
-        return quiet.values().stream().map(Quiet::until).min(Instant::compareTo);
+        return cycle.wasComplete()
+                ? quiet.values().stream().map(Quiet::until).min(Instant::compareTo)
+                : Optional.of(clock.instant());
     }
 
     private List<Moving> listen() {
@@ -133,7 +136,7 @@ final class Ticks {
     private void advance(Moving rollout) {
         RolloutId id = rollout.id();
         Instant begin = clock.instant();
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < ROUNDS && (round == 0 || cycle.hasTimeLeft()); round++) {
             Surroundings around = surroundings.apply(id);
             // It stays due when the rounds run out, or one of them fails.
             quiet.put(id, new Quiet(rollout.state(), around, begin));

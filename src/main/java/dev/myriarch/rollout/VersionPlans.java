@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,6 +40,7 @@ public final class VersionPlans {
     private final RolloutRunner runner;
     private final LeftOutBridges bridges;
     private final InstantSource clock;
+    private final BoundedCycle<String> cycle;
     private final LongSupplier term;
 
     /** By fleet, the target that others know to be planned. */
@@ -81,6 +83,7 @@ public final class VersionPlans {
         this.runner = runner;
         this.bridges = bridges;
         this.clock = clock;
+        this.cycle = new BoundedCycle<>("planning of version rollouts", clock);
         this.term = term;
     }
 
@@ -118,16 +121,22 @@ public final class VersionPlans {
         Set<String> live = stores.rollouts().liveByFleet(RolloutKind.VERSION).keySet();
         live.forEach(fleet -> wants.putIfAbsent(fleet, Want.NOTHING));
         Set<String> open = stores.views().fleetsWithOpenVersions();
-        wants.forEach((fleet, want) -> {
-            boolean isDue = isThorough || !want.isRecorded();
-            if (isDue
-                    || live.contains(fleet)
-                    || (want.goal().isPresent() && open.contains(fleet))) {
-                RolloutRunner.attempt(failures, () -> plan(fleet, want, isDue));
-            }
-        });
+        RolloutRunner.attempt(
+                failures,
+                () ->
+                        cycle.run(
+                                wants.keySet(),
+                                fleet -> {
+                                    Want want = Objects.requireNonNull(wants.get(fleet));
+                                    boolean isDue = isThorough || !want.isRecorded();
+                                    if (isDue
+                                            || live.contains(fleet)
+                                            || (want.goal().isPresent() && open.contains(fleet))) {
+                                        plan(fleet, want, isDue);
+                                    }
+                                }));
         RolloutRunner.rethrow(failures);
-        nextRepair = isThorough ? clock.instant().plus(REPAIR) : nextRepair;
+        nextRepair = isThorough && cycle.wasComplete() ? clock.instant().plus(REPAIR) : nextRepair;
     }
 
     /**
