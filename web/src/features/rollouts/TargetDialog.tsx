@@ -80,7 +80,7 @@ function Target({ target }: { target: RolloutTarget }) {
       {progress && (
         <ol className={styles.steps}>
           {progress.steps.map((step) => (
-            <Step key={step.name} step={step} />
+            <Step key={step.name} step={step} downloadPercent={progress.downloadPercent} />
           ))}
         </ol>
       )}
@@ -96,7 +96,13 @@ const ICONS: Record<RolloutStep['status'], IconName> = {
   skipped: 'offline',
 };
 
-function Step({ step }: { step: RolloutStep }) {
+function Step({
+  step,
+  downloadPercent,
+}: {
+  step: RolloutStep;
+  downloadPercent: number | undefined;
+}) {
   const { startedAt, finishedAt } = step;
   return (
     <li data-status={step.status}>
@@ -104,6 +110,7 @@ function Step({ step }: { step: RolloutStep }) {
       <span className={styles.name}>{sentence(step.name.replaceAll('_', ' '))}</span>
       <span className={styles.time}>
         {step.status}
+        {step.status === 'running' && downloadPercent !== undefined && `, ${downloadPercent}%`}
         {startedAt && finishedAt ? (
           ` in ${durationText(Date.parse(finishedAt) - Date.parse(startedAt))}`
         ) : startedAt ? (

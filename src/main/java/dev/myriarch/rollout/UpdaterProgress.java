@@ -49,9 +49,6 @@ final class UpdaterProgress {
         Optional<UpdaterView> updater = agent.flatMap(AgentView::updater);
         Optional<UpdateAttempt> attempt =
                 updater.flatMap(UpdaterView::attempt).filter(each -> belongs(target, each));
-        if (attempt.isPresent()) {
-            return told(target, attempt.get());
-        }
         Instant since = target.state().startedAt().orElse(Instant.MAX);
         Optional<PackageReport.State> report =
                 updater.flatMap(UpdaterView::collector)
@@ -59,11 +56,15 @@ final class UpdaterProgress {
                         .map(UpdaterView.Installation::state)
                         .filter(each ->
                                 Facts.isSameVersion(each.offeredVersion(), target.refs().to()));
+        OptionalInt percent = report.map(PackageReport.State::percent).orElse(OptionalInt.empty());
+        if (attempt.isPresent()) {
+            return told(target, attempt.get(), percent);
+        }
         return progress(
                 target,
                 report.isPresent() ? Source.PACKAGE_STATUS : Source.UPDATER,
                 report.map(each -> phase(each.status())).orElse(Phase.OFFERED),
-                report.map(PackageReport.State::percent).orElse(OptionalInt.empty()),
+                percent,
                 Optional.empty());
     }
 
@@ -86,7 +87,8 @@ final class UpdaterProgress {
         };
     }
 
-    private static TargetProgress told(RolloutTarget target, UpdateAttempt attempt) {
+    private static TargetProgress told(
+            RolloutTarget target, UpdateAttempt attempt, OptionalInt percent) {
         Phase current =
                 switch (attempt.phase()) {
                     case DOWNLOADING -> Phase.DOWNLOADING;
@@ -96,7 +98,12 @@ final class UpdaterProgress {
                     case HEALTH_CHECK, SUCCEEDED, FAILED -> Phase.HEALTH_CHECK;
                     case ROLLING_BACK, ROLLED_BACK -> Phase.ROLLING_BACK;
                 };
-        return progress(target, Source.UPDATER, current, OptionalInt.empty(), Optional.of(attempt));
+        return progress(
+                target,
+                Source.UPDATER,
+                current,
+                current == Phase.DOWNLOADING ? percent : OptionalInt.empty(),
+                Optional.of(attempt));
     }
 
     private static TargetProgress progress(

@@ -81,6 +81,37 @@ class UpdaterRolloutPgTest {
     }
 
     @Test
+    void theDownloadPercentageIsShownBesideItsSteps() {
+        fetch();
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+        AgentReports.health(
+                lab.agents(), updater(), true, attempt("downloading"), lab.clock().instant());
+        lab.clock().advance(Duration.ofSeconds(5));
+        reportPackage(PackageReport.Status.DOWNLOADING, "", OptionalInt.of(42));
+        lab.await(
+                "the percentage",
+                _ -> Value.of(42).equals(target().progress().entries().get("downloadPercent")));
+    }
+
+    private void reportPackage(PackageReport.Status status, String error, OptionalInt percent) {
+        PackageReport.State state =
+                new PackageReport.State(
+                        "0.149.0",
+                        Optional.empty(),
+                        "v0.149.1",
+                        Optional.empty(),
+                        status,
+                        error,
+                        percent);
+        AgentReports.packages(
+                lab.agents(),
+                updater(),
+                new PackageReport(Optional.empty(), "", Map.of("", state)),
+                lab.clock().instant());
+    }
+
+    @Test
     void itsStepsAreShownAndItsFailureEndsTheTarget() {
         fetch();
         lab.run();
@@ -93,23 +124,7 @@ class UpdaterRolloutPgTest {
                 _ -> Value.of("installing").equals(target().progress().entries().get("phase")));
 
         lab.clock().advance(Duration.ofSeconds(5));
-        AgentReports.packages(
-                lab.agents(),
-                updater(),
-                new PackageReport(
-                        Optional.empty(),
-                        "",
-                        Map.of(
-                                "",
-                                new PackageReport.State(
-                                        "0.149.0",
-                                        Optional.empty(),
-                                        "v0.149.1",
-                                        Optional.empty(),
-                                        PackageReport.Status.INSTALL_FAILED,
-                                        "no space left",
-                                        OptionalInt.empty()))),
-                lab.clock().instant());
+        reportPackage(PackageReport.Status.INSTALL_FAILED, "no space left", OptionalInt.empty());
         lab.awaitStates("host-1 failed");
         assertThat(target().state().message())
                 .isEqualTo("the updater could not install the version: no space left");

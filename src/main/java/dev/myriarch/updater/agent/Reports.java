@@ -8,6 +8,7 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.AnyValue;
 import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.opamp.proto.KeyValue;
+import dev.myriarch.opamp.proto.PackageDownloadDetails;
 import dev.myriarch.opamp.proto.PackageStatus;
 import dev.myriarch.opamp.proto.PackageStatusEnum;
 import dev.myriarch.opamp.proto.PackageStatuses;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -185,6 +187,11 @@ final class Reports {
                 attempt.map(Reports::status)
                         .orElse(PackageStatusEnum.PackageStatusEnum_InstallPending));
         attempt.ifPresent(each -> status.setErrorMessage(each.error()));
+        attempt.map(Progress::downloadPercent)
+                .orElse(OptionalInt.empty())
+                .ifPresent(percent ->
+                        status.setDownloadDetails(
+                                PackageDownloadDetails.newBuilder().setDownloadPercent(percent)));
         return status.build();
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.updater.host;
 
+import dev.myriarch.updater.install.DownloadListener;
 import dev.myriarch.updater.install.HostService.Identity;
 import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.install.Preparation;
@@ -29,7 +30,8 @@ public final class ChildPreparation implements Preparation {
     }
 
     @Override
-    public String prepare(PackageOffer offer, Path staging, Identity service, Runnable downloaded)
+    public String prepare(
+            PackageOffer offer, Path staging, Identity service, DownloadListener download)
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command);
         forgetLauncher(builder.environment());
@@ -46,7 +48,8 @@ public final class ChildPreparation implements Preparation {
                 int space = line.indexOf(' ');
                 String text = line.substring(space + 1);
                 switch (space < 0 ? line : line.substring(0, space)) {
-                    case PreparationChild.DOWNLOADED -> downloaded.run();
+                    case PreparationChild.DOWNLOADED -> download.completed();
+                    case PreparationChild.PERCENT -> download.progressed(Integer.parseInt(text));
                     case PreparationChild.PREPARED -> {
                         return text;
                     }

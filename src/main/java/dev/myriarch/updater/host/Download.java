@@ -5,6 +5,7 @@ import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.outbound.HttpStream;
 import dev.myriarch.updater.disk.Disk;
 import dev.myriarch.updater.disk.FileHash;
+import dev.myriarch.updater.install.DownloadListener;
 import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.install.Reasons;
 import dev.myriarch.updater.install.Urls;
@@ -18,6 +19,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -66,12 +68,9 @@ public final class Download {
         static final End AGAIN = new End(false, Duration.ZERO);
     }
 
-    /**
-     * The archive, whose SHA-256 is that of the offer.
-     *
-     * @param loaded is called when the bytes are there and before they are compared
-     */
-    public Path load(PackageOffer offer, Runnable loaded) throws IOException {
+    /** The archive, whose SHA-256 is that of the offer. */
+    public Path load(PackageOffer offer, DownloadListener listener) throws IOException {
+        DownloadMeter meter = new DownloadMeter(listener, InstantSource.system());
         Path file = folder.resolve(offer.sha256() + ".part");
         disk.createFolder(folder);
         for (Path other : Disk.children(folder)) {
@@ -79,15 +78,15 @@ public final class Download {
                 disk.deleteTree(other);
             }
         }
-        if (isRelayed(offer, file)) {
-            loaded.run();
+        if (isRelayed(offer, file, meter)) {
+            listener.completed();
             return file;
         }
         // What an earlier attempt left can be damaged: then all of it is loaded once more.
         boolean isFresh = size(file) == 0;
         while (true) {
-            fetch(offer, file);
-            loaded.run();
+            fetch(offer, file, meter);
+            listener.completed();
             if (FileHash.of(file).equals(offer.sha256())) {
                 return file;
             }
@@ -103,7 +102,8 @@ public final class Download {
      * Whether a relay gave the archive. Its bytes never mix with those of the server: one that lies
      * costs the site no byte of its line to the server.
      */
-    private boolean isRelayed(PackageOffer offer, Path file) throws IOException {
+    private boolean isRelayed(PackageOffer offer, Path file, DownloadMeter meter)
+            throws IOException {
         Optional<RelayCall> relay = rules.relays() ? RelayCall.of(offer) : Optional.empty();
         if (relay.isEmpty()) {
             return false;
@@ -119,6 +119,7 @@ public final class Download {
                                             answer,
                                             relayed,
                                             0,
+                                            meter,
                                             count -> {
                                                 idle.touch();
                                                 relay.get().progress(count);
@@ -136,13 +137,13 @@ public final class Download {
         return false;
     }
 
-    private void fetch(PackageOffer offer, Path file) throws IOException {
+    private void fetch(PackageOffer offer, Path file, DownloadMeter meter) throws IOException {
         for (int tries = 1; tries <= MAXIMUM_TRIES; tries++) {
             long before = size(file);
             Idle idle = new Idle(rules.idleTimeout());
             End end;
             try {
-                end = idle.run(() -> once(offer, file, idle));
+                end = idle.run(() -> once(offer, file, idle, meter));
             } catch (IOException e) {
                 // As long as it gets further, a bad line is no reason to give up.
                 if (size(file) <= before) {
@@ -160,17 +161,18 @@ public final class Download {
                         .formatted(MAXIMUM_TRIES));
     }
 
-    private End once(PackageOffer offer, Path file, Idle idle) throws IOException {
+    private End once(PackageOffer offer, Path file, Idle idle, DownloadMeter meter)
+            throws IOException {
         long have = size(file);
         try (HttpStream answer = open(offer, have)) {
             String range = answer.header("Content-Range").orElse("");
             switch (answer.status()) {
-                case 200 -> receive(answer, file, 0, _ -> idle.touch());
+                case 200 -> receive(answer, file, 0, meter, _ -> idle.touch());
                 case 206 -> {
                     if (!range.startsWith("bytes " + have + "-")) {
                         throw new IOException("the server sent the wrong byte range");
                     }
-                    receive(answer, file, have, _ -> idle.touch());
+                    receive(answer, file, have, meter, _ -> idle.touch());
                 }
                 case 416 -> {
                     if (!range.endsWith("/" + have)) {
@@ -243,7 +245,8 @@ public final class Download {
         void received(int bytes) throws IOException;
     }
 
-    private void receive(HttpStream answer, Path file, long have, Progress progress)
+    private void receive(
+            HttpStream answer, Path file, long have, DownloadMeter meter, Progress progress)
             throws IOException {
         long length = lengthOf(answer).orElse(0L);
         requireSpace(file, have + length);
@@ -258,6 +261,9 @@ public final class Download {
                     throw tooLarge();
                 }
                 out.write(buffer, 0, count);
+                if (length > 0) {
+                    meter.received(size, have + length);
+                }
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.myriarch.updater.host;
 
+import dev.myriarch.updater.install.DownloadListener;
 import dev.myriarch.updater.install.Preparation;
 import dev.myriarch.updater.install.Reasons;
 import java.io.BufferedReader;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 
 /** What the child of a {@link ChildPreparation} does. */
 public final class PreparationChild {
+    static final String PERCENT = "percent";
     static final String DOWNLOADED = "downloaded";
     static final String PREPARED = "prepared";
     static final String FAILED = "failed";
@@ -38,12 +40,24 @@ public final class PreparationChild {
                             request.offer(),
                             request.staging(),
                             request.service(),
-                            () -> say(out, DOWNLOADED));
+                            new ParentListener(out));
             say(out, PREPARED + " " + sha256);
             return 0;
         } catch (IOException e) {
             say(out, FAILED + " " + Reasons.of(e).replaceAll("\\s+", " "));
             return 1;
+        }
+    }
+
+    private record ParentListener(PrintStream out) implements DownloadListener {
+        @Override
+        public void completed() {
+            say(out, DOWNLOADED);
+        }
+
+        @Override
+        public void progressed(int percent) {
+            say(out, PERCENT + " " + percent);
         }
     }
 

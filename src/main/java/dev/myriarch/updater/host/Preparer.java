@@ -3,6 +3,7 @@ package dev.myriarch.updater.host;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.updater.disk.Disk;
+import dev.myriarch.updater.install.DownloadListener;
 import dev.myriarch.updater.install.HostService.Identity;
 import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.install.Preparation;
@@ -34,12 +35,13 @@ public final class Preparer implements Preparation {
     }
 
     @Override
-    public String prepare(PackageOffer offer, Path staging, Identity service, Runnable downloaded)
+    public String prepare(
+            PackageOffer offer, Path staging, Identity service, DownloadListener download)
             throws IOException {
         SemanticVersion version =
                 SemanticVersion.parse(offer.version())
                         .orElseThrow(() -> new IOException("the offered version is invalid"));
-        Path archive = new Download(http, disk, spool, rules.downloads()).load(offer, downloaded);
+        Path archive = new Download(http, disk, spool, rules.downloads()).load(offer, download);
         new Signatures(rules.signatures(), http, spool.resolveSibling("tuf"))
                 .require(offer.sha256(), offer.signature(), version);
         disk.createFolder(staging);

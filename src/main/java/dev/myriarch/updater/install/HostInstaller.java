@@ -8,6 +8,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -126,10 +128,20 @@ public final class HostInstaller implements Installer {
         Optional<Progress> heldBack =
                 report.memory().heldBack(offer.sha256(), backoff, host.clock().instant());
         if (heldBack.isPresent()) {
-            report.tell(heldBack.get());
+            refuseRetry(heldBack.get(), backoff, active);
         } else {
             swap(offer, active);
         }
+    }
+
+    /** An attempt of its own, so that it is not mistaken for a second failure of the package. */
+    private void refuseRetry(Progress failed, Duration backoff, Optional<SemanticVersion> active) {
+        Instant possibleAt =
+                failed.changedAt().plus(backoff).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
+        String reason =
+                "not retrying: nothing was tried, because this package failed recently; retry after %s (update.failedRetryBackoff). The earlier failure: %s"
+                        .formatted(possibleAt, failed.error());
+        report.refuse(failed.version(), text(active), reason);
     }
 
     /** The attempt that installed it stays the latest one, with all that it tells. */

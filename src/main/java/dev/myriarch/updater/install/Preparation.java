@@ -8,12 +8,14 @@ public interface Preparation {
     /**
      * @param staging a folder that is not there yet, in which the program lies afterwards
      * @param service as which the program is tried
-     * @param downloaded is called when the archive is there and its verification begins
      * @return SHA-256 of the program, 64 lower-case hex digits
      * @throws IOException with a message for people
      */
     String prepare(
-            PackageOffer offer, Path staging, HostService.Identity service, Runnable downloaded)
+            PackageOffer offer,
+            Path staging,
+            HostService.Identity service,
+            DownloadListener download)
             throws IOException;
 
     /** Lets a preparation that runs fail soon. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * An attempt as it stands: each report is complete, so that a lost one does no harm. Texts are free
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param steps that have begun; once the attempt has ended all but {@code ROLLING_BACK}, which is
  *     there only when it happened
  * @param outcome empty while the attempt runs
+ * @param downloadPercent present only while the archive is downloaded
  */
 public record Progress(
         String version,
@@ -26,7 +28,8 @@ public record Progress(
         Instant startedAt,
         Instant changedAt,
         Map<InstallStep, Step> steps,
-        Optional<Outcome> outcome) {
+        Optional<Outcome> outcome,
+        OptionalInt downloadPercent) {
     private static final int MAXIMUM_TEXT = 1000;
 
     public Progress {
@@ -38,6 +41,22 @@ public record Progress(
         ordered.putAll(steps);
         steps = Collections.unmodifiableMap(ordered);
         Objects.requireNonNull(outcome, "outcome");
+    }
+
+    /** Without a download in progress. */
+    public Progress(
+            String version,
+            String from,
+            Instant startedAt,
+            Instant changedAt,
+            Map<InstallStep, Step> steps,
+            Optional<Outcome> outcome) {
+        this(version, from, startedAt, changedAt, steps, outcome, OptionalInt.empty());
+    }
+
+    public Progress withDownloadPercent(int percent) {
+        return new Progress(
+                version, from, startedAt, changedAt, steps, outcome, OptionalInt.of(percent));
     }
 
     /** An attempt that begins, with its first step. */

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -76,6 +78,22 @@ final class Report {
         }
     }
 
+    /** The percentage is reported and not stored: it means nothing after a restart. */
+    DownloadListener downloadListener() {
+        return new DownloadListener() {
+            @Override
+            public void completed() {
+                enter(InstallStep.VERIFYING);
+            }
+
+            @Override
+            public void progressed(int percent) {
+                memory = memory.with(latest().withDownloadPercent(percent));
+                notifyListener(latest());
+            }
+        };
+    }
+
     /** The step that runs failed. */
     void fail(String reason) {
         tell(latest().fail(reason, clock.instant()));
@@ -83,6 +101,15 @@ final class Report {
 
     void end(Outcome outcome) {
         tell(latest().end(outcome, clock.instant()));
+    }
+
+    /** An attempt in which no step ran, and which leaves the host as healthy as it was. */
+    void refuse(String version, String from, String reason) {
+        boolean hostWorks = memory.attempt().map(Progress::isHealthy).orElse(true);
+        Instant now = clock.instant();
+        tell(
+                new Progress(version, from, now, now, Map.of(), Optional.empty())
+                        .end(new Outcome.Failed(reason, hostWorks), now));
     }
 
     /** As {@link #end}, and the package is not tried again soon. */
@@ -103,6 +130,10 @@ final class Report {
         } catch (IOException e) {
             LOG.log(Level.WARNING, "could not save the update state: {0}", Reasons.of(e));
         }
+        notifyListener(progress);
+    }
+
+    private void notifyListener(Progress progress) {
         try {
             listener.accept(progress);
         } catch (RuntimeException e) {

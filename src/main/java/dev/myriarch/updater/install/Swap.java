@@ -128,7 +128,7 @@ final class Swap {
                                 offer,
                                 host.versions().staging(),
                                 identity,
-                                () -> report.enter(InstallStep.VERIFYING));
+                                report.downloadListener());
         requireNotCancelled();
         journal = new Journal(journal.target(), binarySha256, journal.previous(), "");
     }

@@ -213,6 +213,10 @@ class AgentDeciderTest {
         assertThat(attempt.getStatus()).isEqualTo("downloading");
         assertThat(attempt.getComponentHealthMapMap())
                 .containsOnlyKeys("version", "from", "step:downloading");
+        assertThat(status(running).hasDownloadDetails()).isFalse();
+        Progress half = progress("v0.162.0", Optional.empty()).withDownloadPercent(42);
+        AgentToServer further = sent(new Event.Progressed(half)).getFirst();
+        assertThat(status(further).getDownloadDetails().getDownloadPercent()).isEqualTo(42);
 
         Progress done = progress("v0.162.0", Optional.of(new Outcome.Succeeded()));
         take(new Event.Progressed(done));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.base.Secret;
 import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.updater.install.DownloadListener;
 import dev.myriarch.updater.install.HostService.Identity;
 import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.install.Preparation;
@@ -35,10 +36,11 @@ class ChildPreparationTest {
 
         @Override
         public String prepare(
-                PackageOffer offer, Path staging, Identity service, Runnable downloaded)
+                PackageOffer offer, Path staging, Identity service, DownloadListener downloaded)
                 throws IOException {
             System.out.println("a line that nobody expects");
-            downloaded.run();
+            downloaded.progressed(50);
+            downloaded.completed();
             return switch (offer.version()) {
                 case "vBad" -> throw new IOException("the signature\nis refused");
                 case "vSlow" -> forEver();
@@ -82,12 +84,12 @@ class ChildPreparationTest {
     @Test
     void theChildIsToldEverythingAndTellsHowItEnds() throws IOException {
         ChildPreparation preparation = new ChildPreparation(command());
-        CountDownLatch downloaded = new CountDownLatch(1);
+        DownloadMeterTest.Recorder download = new DownloadMeterTest.Recorder();
         String answer =
-                preparation.prepare(
-                        offer("v1.1.0"), folder.resolve("new"), SERVICE, downloaded::countDown);
+                preparation.prepare(offer("v1.1.0"), folder.resolve("new"), SERVICE, download);
         assertThat(answer).isEqualTo("b — c new otel {REGION=eu}");
-        assertThat(downloaded.getCount()).isZero();
+        assertThat(download.percents).containsExactly(50);
+        assertThat(download.isCompleted).isTrue();
         assertThatThrownBy(() -> preparation.prepare(offer("vBad"), folder, SERVICE, () -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessage("the signature is refused");

@@ -48,7 +48,7 @@ class PreparerServerTest {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch over = new CountDownLatch(1);
     private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
-    private final List<String> steps = new ArrayList<>();
+    private final DownloadMeterTest.Recorder download = new DownloadMeterTest.Recorder();
     private HttpServer server;
     private Optional<URI> tufRepository = Optional.empty();
     private String signer = WORKFLOW;
@@ -157,7 +157,7 @@ class PreparerServerTest {
                         offer,
                         folder.resolve("staging"),
                         new Identity("", Optional.of(Map.of("PATH", Systemd.PATH))),
-                        () -> steps.add("downloaded"));
+                        download);
     }
 
     private void refused(PackageOffer offer, String reason) {
@@ -188,7 +188,8 @@ class PreparerServerTest {
         assertThat(sha256).isEqualTo(Sha256.hex(Files.readAllBytes(program)));
         assertThat(folder.resolve("staging")).isDirectoryNotContaining("glob:**README*");
         assertThat(folder.resolve("spool")).isEmptyDirectory();
-        assertThat(steps).containsExactly("downloaded");
+        assertThat(download.isCompleted).isTrue();
+        assertThat(download.percents).isNotEmpty().allMatch(percent -> percent <= 100);
     }
 
     @ParameterizedTest

@@ -92,8 +92,18 @@ class HostInstallerTest {
     void aBrokenPackageIsNotTriedAgainSoon() throws IOException {
         Progress first = install("1.1.0", false);
         clock.advance(Duration.ofMinutes(9));
-        assertThat(install("1.1.0", false)).isEqualTo(first);
+        Progress refused = install("1.1.0", false);
+        assertThat(refused.error())
+                .startsWith("not retrying: nothing was tried")
+                .contains("retry after " + first.changedAt().plus(Duration.ofMinutes(10)))
+                .endsWith(first.error());
+        assertThat(refused.steps().values())
+                .extracting(Progress.Step::state)
+                .containsOnly(Progress.State.SKIPPED);
         assertThat(heard).hasSize(1);
+        assertThat(install("1.1.0", false))
+                .as("a refusal does not extend the backoff")
+                .isEqualTo(refused);
         assertThat(install("1.2.0", true).phase()).as("another package").isEqualTo("succeeded");
         assertThat(install("1.1.0", false).error()).contains("older than the active v1.2.0");
         clock.advance(Duration.ofMinutes(2));
@@ -119,7 +129,9 @@ class HostInstallerTest {
         assertThat(refused.error()).contains("invalid version");
         assertThat(host.installer().state().attempt()).as("after a restart").contains(refused);
         clock.advance(Duration.ofMinutes(1));
-        assertThat(install("1.1.0", false)).isEqualTo(broken);
+        assertThat(install("1.1.0", false).error())
+                .startsWith("not retrying")
+                .endsWith(broken.error());
     }
 
     @Test

@@ -127,9 +127,9 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
         return new Preparation() {
             @Override
             public String prepare(
-                    PackageOffer offer, Path staging, Identity service, Runnable downloaded)
+                    PackageOffer offer, Path staging, Identity service, DownloadListener downloaded)
                     throws IOException {
-                downloaded.run();
+                downloaded.completed();
                 byte[] program =
                         collector(offer.version().substring(1), offer.url().endsWith("/well"));
                 write(disk, staging, program);
@@ -142,7 +142,8 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
     }
 
     @Override
-    public String prepare(PackageOffer offer, Path staging, Identity service, Runnable downloaded)
+    public String prepare(
+            PackageOffer offer, Path staging, Identity service, DownloadListener downloaded)
             throws IOException {
         return unpacking(new WatchedDisk()).prepare(offer, staging, service, downloaded);
     }
