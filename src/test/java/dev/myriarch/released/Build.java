@@ -1,0 +1,36 @@
+package dev.myriarch.released;
+
+import dev.myriarch.db.DatabaseUrl;
+import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.testing.TestDatabase;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Starts the programs of a release or of the current build. */
+record Build(String classPath) {
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    ProcessUnderTest start(Path directory, String mainClass, String... arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m"));
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath, mainClass));
+        command.addAll(List.of(arguments));
+        return ProcessUnderTest.start(command, directory, Map.of());
+    }
+
+    static String dsn(TestDatabase database) {
+        DatabaseUrl url = database.url();
+        return "postgres://%s:%s@%s/%s"
+                .formatted(
+                        URLEncoder.encode(url.user(), StandardCharsets.UTF_8),
+                        URLEncoder.encode(url.password().reveal(), StandardCharsets.UTF_8),
+                        url.hosts(),
+                        url.database());
+    }
+}

@@ -1,0 +1,46 @@
+package dev.myriarch.released;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A released commit and the files recorded from it.
+ *
+ * @param commit the full hash
+ */
+record Release(String commit) {
+    static final Path RECORDINGS = Path.of("src/test/resources/released");
+
+    /** The releases in {@code .previous-release}, oldest first. */
+    static List<Release> all() {
+        return read(Path.of(".previous-release")).lines().map(Release::new).toList();
+    }
+
+    Path directory() {
+        return RECORDINGS.resolve(toString());
+    }
+
+    Path snapshotFile() {
+        return directory().resolve("interfaces.tsv");
+    }
+
+    Snapshot snapshot() {
+        return Snapshot.parse(read(snapshotFile()));
+    }
+
+    static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return commit.substring(0, 8);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.myriarch.released;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Writes the settings and secrets with which any release serves the directory {@code repository}.
+ */
+final class ServerFiles {
+    static final String SETTINGS = "myriarchd.yaml";
+    static final String DSN = "dsn";
+    static final String TOKEN = "test-bootstrap-token";
+    static final String ADMIN_TOKEN = "myra_" + "test".repeat(8);
+
+    private ServerFiles() {}
+
+    /**
+     * @param prefix of the paths in the settings; empty for a server that runs in {@code directory}
+     * @param interfaces of the build, for the names of its settings
+     * @return the settings file
+     */
+    static Path write(Path directory, String prefix, String dsn, Snapshot interfaces)
+            throws IOException {
+        Files.writeString(directory.resolve(DSN), dsn);
+        Files.writeString(directory.resolve(TOKEN), ADMIN_TOKEN);
+        return Files.writeString(
+                directory.resolve(SETTINGS),
+                """
+                server:
+                  listenAddr: "127.0.0.1:0"
+                  metricsListenAddr: "127.0.0.1:0"
+                  publicUrl: https://myriarch.example
+                  shutdownTimeout: 5s
+                  tls: {terminatedUpstream: true}
+                database: {dsnFile: "%s"}
+                ha: {replicaId: replica-1}
+                releases: {enabled: false}
+                gitops: {%s: "dir:%srepository", pollInterval: 1s}
+                auth: {bootstrapAdmin: {enabled: true, %s: "%s"}}
+                """
+                        .formatted(
+                                prefix + DSN,
+                                key(interfaces, "gitops", "repoUrl", "source"),
+                                prefix,
+                                key(interfaces, "auth.bootstrapAdmin", "apiTokenFile", "tokenFile"),
+                                prefix + TOKEN));
+    }
+
+    private static String key(Snapshot interfaces, String section, String key, String formerKey) {
+        return interfaces.contains("setting myriarchd " + section + "." + key) ? key : formerKey;
+    }
+}
