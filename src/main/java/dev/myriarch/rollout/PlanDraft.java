@@ -50,6 +50,12 @@ final class PlanDraft {
         return new Decision(changes, effects, Optional.empty(), reason);
     }
 
+    Decision planDeleted() {
+        view.live().ifPresent(live -> supersede(live, "the fleet was deleted or renamed in Git"));
+        record(Optional.empty());
+        return new Decision(changes, effects, Optional.empty(), reason);
+    }
+
     private static boolean isUntouchable(RolloutView live) {
         return switch (live.rollout().state().status()) {
             case FAILED, ROLLING_BACK -> true;

@@ -18,4 +18,9 @@ public final class RolloutPlanner {
     public static Decision plan(FleetView view, Instant now) {
         return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS)).plan();
     }
+
+    /** Ends the live rollout of a fleet that Git has deleted or renamed, whatever its status. */
+    public static Decision planDeleted(FleetView view, Instant now) {
+        return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS)).planDeleted();
+    }
 }

@@ -120,8 +120,11 @@ public final class RolloutRunner {
                             live,
                             Optional.empty(),
                             nextId());
-            if (inParts(RolloutPlanner.plan(view, clock.instant())).stream()
-                    .allMatch(part -> write(part, GITOPS))) {
+            Decision plan =
+                    goal.isPresent()
+                            ? RolloutPlanner.plan(view, clock.instant())
+                            : RolloutPlanner.planDeleted(view, clock.instant());
+            if (inParts(plan).stream().allMatch(part -> write(part, GITOPS))) {
                 return;
             }
         }

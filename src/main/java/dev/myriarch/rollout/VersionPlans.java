@@ -192,7 +192,15 @@ public final class VersionPlans {
                             live,
                             known,
                             runner.nextId());
-            Decision decision = gated(view, RolloutPlanner.plan(view, now), now);
+            boolean isDeleted =
+                    goal.isEmpty()
+                            && snapshot.current()
+                                    .flatMap(current -> current.fleet(fleet))
+                                    .isEmpty();
+            Decision decision =
+                    isDeleted
+                            ? RolloutPlanner.planDeleted(view, now)
+                            : gated(view, RolloutPlanner.plan(view, now), now);
             if (runner.write(decision, goal.map(Goal::by).orElse(RolloutRunner.GITOPS))) {
                 decision.changes().stream()
                         .filter(Change.RecordPlannedTarget.class::isInstance)

@@ -17,6 +17,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RolloutPlannerTest {
     private static final Instant NOW = RolloutLab.START;
@@ -43,6 +44,41 @@ class RolloutPlannerTest {
                                 "rollout.started",
                                 "fleet %s will get configuration c0ffeec0ffee (1 agent)"
                                         .formatted(TestAgent.FLEET)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {"PENDING", "RUNNING", "WAITING_APPROVAL", "PAUSED", "FAILED", "ROLLING_BACK"})
+    void rolloutOfDeletedFleetEndsInEveryLiveStatus(RolloutStatus status) {
+        for (RolloutKind kind : RolloutKind.values()) {
+            RolloutView live =
+                    RolloutLab.of(kind, PolicySnapshot.builtIn(kind, "UTC"), agent(0))
+                            .viewIn(status);
+            FleetView deleted =
+                    new FleetView(
+                            TestAgent.FLEET,
+                            kind,
+                            Optional.empty(),
+                            List.of(),
+                            Optional.of(live),
+                            Optional.of(""),
+                            NEXT);
+            assertThat(RolloutPlanner.planDeleted(deleted, NOW).changes())
+                    .singleElement()
+                    .isInstanceOfSatisfying(
+                            Change.OfRollout.class,
+                            of ->
+                                    assertThat(of.changes())
+                                            .contains(
+                                                    new RolloutChange.EndTargets(
+                                                            TargetStatus.OPEN,
+                                                            TargetStatus.CANCELLED,
+                                                            "superseded"),
+                                                    new RolloutChange.SetStatus(
+                                                            status,
+                                                            RolloutStatus.SUPERSEDED,
+                                                            "the fleet was deleted or renamed in Git")));
+        }
     }
 
     @Test
