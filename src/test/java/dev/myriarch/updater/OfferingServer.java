@@ -34,7 +34,7 @@ import java.util.function.Predicate;
  * What one updater sees of a server, over TLS. It is a fake, because a real server offers nothing
  * to an updater without a real supervisor beside it.
  */
-final class OfferingServer implements WebSocketHandler, AutoCloseable {
+public final class OfferingServer implements WebSocketHandler, AutoCloseable {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Set<String> ENDS = Set.of("succeeded", "failed", "rolled_back");
 
@@ -43,17 +43,17 @@ final class OfferingServer implements WebSocketHandler, AutoCloseable {
     private final List<WebSocket> sockets = new CopyOnWriteArrayList<>();
     private final TestServer server;
     private volatile byte[] archive = new byte[0];
-    final Path caFile;
-    final Path trustedRoot;
+    public final Path caFile;
+    public final Path trustedRoot;
 
-    OfferingServer(Path folder) throws IOException {
+    public OfferingServer(Path folder) throws IOException {
         TlsFiles files = TlsFiles.in(folder);
         caFile = files.authorityFile();
         trustedRoot = signer.writeRoot(folder.resolve("root.json"));
         server = TestServer.start(HttpLimits.defaults(), files.identity(), this::answer);
     }
 
-    String endpoint() {
+    public String endpoint() {
         return server.webSocketUri("/v1/opamp").toString();
     }
 
@@ -69,7 +69,7 @@ final class OfferingServer implements WebSocketHandler, AutoCloseable {
     }
 
     /** The next such message; those before it are forgotten. */
-    AgentToServer await(String what, Predicate<AgentToServer> wanted) {
+    public AgentToServer await(String what, Predicate<AgentToServer> wanted) {
         return Await.present(
                 what,
                 LONG,
@@ -88,7 +88,7 @@ final class OfferingServer implements WebSocketHandler, AutoCloseable {
     }
 
     /** Signs and offers an archive, and returns what the updater says when the attempt is over. */
-    ComponentHealth offer(String version, byte[] content) {
+    public ComponentHealth offer(String version, byte[] content) {
         archive = content;
         ByteString hash = ByteString.copyFrom(HexFormat.of().parseHex(Sha256.hex(content)));
         DownloadableFile file =
