@@ -1,7 +1,7 @@
 package dev.myriarch.rollout;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import dev.myriarch.base.ErrorCode;
+import dev.myriarch.base.MyriarchException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,8 +21,7 @@ import java.util.function.Consumer;
  * @param <K> a fleet's name or a rollout's ID
  */
 final class BoundedCycle<K> {
-    static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Logger LOG = System.getLogger("dev.myriarch.rollout");
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final String name;
     private final InstantSource clock;
@@ -30,14 +29,17 @@ final class BoundedCycle<K> {
     private volatile Instant deadline = Instant.MAX;
 
     /**
-     * @param name of the cycle in the log
+     * @param name of the cycle in the error
      */
     BoundedCycle(String name, InstantSource clock) {
         this.name = name;
         this.clock = clock;
     }
 
-    /** Runs {@code work} for each key. A failure stops no other key and is thrown at the end. */
+    /**
+     * Runs {@code work} for each key. A failure stops no other key and is thrown at the end.
+     * Reaching the limit is a failure too, so that the job logs and counts it and runs again soon.
+     */
     void run(Collection<K> keys, Consumer<K> work) {
         deadline = clock.instant().plus(LIMIT);
         Map<K, Integer> before = postponed;
@@ -54,13 +56,12 @@ final class BoundedCycle<K> {
         }
         postponed = left;
         if (!left.isEmpty()) {
-            LOG.log(
-                    Level.WARNING,
-                    "{0} reached its time limit of {1} s; {2} of {3} go first in the next cycle",
-                    name,
-                    LIMIT.toSeconds(),
-                    left.size(),
-                    ordered.size());
+            failures.add(
+                    new MyriarchException(
+                            ErrorCode.UNAVAILABLE,
+                            "%s reached its time limit of %d s; %d of %d go first in the next cycle"
+                                    .formatted(
+                                            name, LIMIT.toSeconds(), left.size(), ordered.size())));
         }
         RolloutRunner.rethrow(failures);
     }
@@ -68,10 +69,5 @@ final class BoundedCycle<K> {
     /** Whether the running cycle may start more work. */
     boolean hasTimeLeft() {
         return clock.instant().isBefore(deadline);
-    }
-
-    /** Whether the last cycle reached every key. */
-    boolean wasComplete() {
-        return postponed.isEmpty();
     }
 }

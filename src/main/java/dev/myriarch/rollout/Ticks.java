@@ -100,9 +100,7 @@ final class Ticks {
 
     /** When to look at one of them again, also without an event. */
     Optional<Instant> next() {
-        return cycle.wasComplete()
-                ? quiet.values().stream().map(Quiet::until).min(Instant::compareTo)
-                : Optional.of(clock.instant());
+        return quiet.values().stream().map(Quiet::until).min(Instant::compareTo);
     }
 
     private List<Moving> listen() {

@@ -136,7 +136,7 @@ public final class VersionPlans {
                                     }
                                 }));
         RolloutRunner.rethrow(failures);
-        nextRepair = isThorough && cycle.wasComplete() ? clock.instant().plus(REPAIR) : nextRepair;
+        nextRepair = isThorough ? clock.instant().plus(REPAIR) : nextRepair;
     }
 
     /**

@@ -16,30 +16,33 @@ class BoundedCycleTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-01-01T00:00:00Z"));
     private final BoundedCycle<String> cycle = new BoundedCycle<>("planning", clock);
 
-    private List<String> run(Duration each) {
-        List<String> done = new ArrayList<>();
+    private final List<String> done = new ArrayList<>();
+
+    private void run(Duration each) {
+        done.clear();
         cycle.run(
                 FLEETS,
                 fleet -> {
                     done.add(fleet);
                     clock.advance(each);
                 });
-        return done;
     }
 
     @Test
     void startsNoWorkAfterAMinuteAndContinuesThereInTheNextCycle() {
-        assertThat(run(Duration.ofSeconds(30))).containsExactly("a", "b");
-        assertThat(cycle.wasComplete()).isFalse();
-        assertThat(run(Duration.ofSeconds(30))).containsExactly("c", "d");
-        assertThat(run(Duration.ofSeconds(30))).containsExactly("e", "a");
-        assertThat(run(Duration.ofSeconds(1))).containsExactly("b", "c", "d", "a", "e");
-        assertThat(cycle.wasComplete()).isTrue();
+        for (List<String> expected :
+                List.of(List.of("a", "b"), List.of("c", "d"), List.of("e", "a"))) {
+            assertThatThrownBy(() -> run(Duration.ofSeconds(30)))
+                    .hasMessage(
+                            "planning reached its time limit of 60 s; 3 of 5 go first in the next cycle");
+            assertThat(done).isEqualTo(expected);
+        }
+        run(Duration.ofSeconds(1));
+        assertThat(done).containsExactly("b", "c", "d", "a", "e");
     }
 
     @Test
     void aFailureStopsNoOtherFleetAndIsThrownAtTheEnd() {
-        List<String> done = new ArrayList<>();
         assertThatThrownBy(() ->
                         cycle.run(
                                 FLEETS,
