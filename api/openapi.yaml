@@ -1032,6 +1032,47 @@ paths:
             application/octet-stream:
               schema: {type: string, format: binary}
         default: {$ref: "#/components/responses/Problem"}
+  /artifacts/tuf/{name}:
+    get:
+      operationId: getTufMetadata
+      x-permission: public
+      tags: [artifacts]
+      summary: Download metadata from the server's mirror of Sigstore's TUF repository
+      description: >-
+        Updaters and installers follow Sigstore's keys through it and verify every file themselves.
+        Returns not_found if this replica has no such file.
+      parameters:
+        - name: name
+          in: path
+          required: true
+          schema: {type: string}
+      responses:
+        "200":
+          description: The file
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        default: {$ref: "#/components/responses/Problem"}
+  /artifacts/tuf/targets/{name}:
+    get:
+      operationId: getTufTarget
+      x-permission: public
+      tags: [artifacts]
+      summary: Download the trusted root from the server's mirror of Sigstore's TUF repository
+      description: >-
+        Returns not_found if this replica has no such file.
+      parameters:
+        - name: name
+          in: path
+          required: true
+          schema: {type: string}
+      responses:
+        "200":
+          description: The file
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        default: {$ref: "#/components/responses/Problem"}
   /gitops/status:
     get:
       operationId: getGitOpsStatus

@@ -578,6 +578,11 @@ function Get-Package([string]$Url, [string]$Grant, [string]$Version, [string]$Wo
     $arguments = @('verify-bundle', '--artifact', $file, '--bundle', "$file.sigstore.json", '--version', $Version,
         '--identity-regexp', $identity, '--issuer', $Issuer)
     if ($TrustedRoot -ne '') { $arguments += @('--trusted-root', $TrustedRoot) }
+    # The server mirrors Sigstore's keys. A verifier from another bundle may not know that.
+    if ($Server -ne '' -and "$TrustedRoot$Verifier" -eq '') {
+        $arguments += @('--tuf-cache', (Join-Path $Work 'tuf'), '--server', $Server)
+        if ($CaFile -ne '') { $arguments += @('--ca-file', $CaFile) }
+    }
     Invoke-Program 'signature_invalid' (Join-Path $UpdaterCopy 'myriarch-updater.exe') $arguments | Out-Null
     Write-Host "verified $name"
     return $file

@@ -118,13 +118,16 @@ transfer() {
 
 # The identity is put together here: no server says who has to have signed.
 verify() {
-  local identity
+  local identity mirror=''
+  # The server mirrors Sigstore's keys. A verifier from another bundle may not know that.
+  [ -n "$trusted_root$verifier" ] || mirror=$server
   identity="^https://github\\.com/open-telemetry/opentelemetry-collector-releases/\\.github/workflows/$3\\.yaml@refs/tags/v$(
     printf '%s' "$2" | sed 's/\./\\./g'
   )\$"
   "$work/myriarch-updater/bin/myriarch-updater" verify-bundle --artifact "$1" \
     --bundle "$1.sigstore.json" --version "$2" --identity-regexp "$identity" \
     --issuer https://token.actions.githubusercontent.com \
+    ${mirror:+--tuf-cache "$work/tuf" --server "$mirror" ${ca_file:+--ca-file "$ca_file"}} \
     ${trusted_root:+--trusted-root "$trusted_root"} >"$work/verdict" 2>&1 ||
     fail signature_invalid "$4 was not signed by the release workflow for v$2: $(tail -n 1 "$work/verdict" | cut -c1-300)"
   say "verified $4"

@@ -8,6 +8,7 @@ import dev.myriarch.artifact.Preparation;
 import dev.myriarch.artifact.api.ArtifactHandlers;
 import dev.myriarch.artifact.api.DownloadHandler;
 import dev.myriarch.artifact.api.RelayHandlers;
+import dev.myriarch.artifact.api.TufMirrorHandler;
 import dev.myriarch.artifact.io.ArtifactCache;
 import dev.myriarch.artifact.io.Fetcher;
 import dev.myriarch.artifact.pg.ArtifactStorePg;
@@ -28,6 +29,7 @@ import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.SharedRate;
 import dev.myriarch.metrics.Counter;
+import dev.myriarch.sigstore.FollowedRoot;
 import dev.myriarch.sigstore.TrustedRoot;
 import dev.myriarch.version.FleetState;
 import dev.myriarch.version.pg.MemberVersionsPg;
@@ -47,6 +49,7 @@ import java.util.stream.Stream;
 /** Fetches artifacts ahead of time and serves them to updaters. */
 final class ArtifactCapability implements Capability {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
+    private static final Duration TUF_MIRROR = Duration.ofHours(1);
     private static final Duration GAUGES = Duration.ofSeconds(30);
 
     private final ArtifactsConfig settings;
@@ -148,6 +151,12 @@ final class ArtifactCapability implements Capability {
         Map<Operation, ApiHandler> all = new EnumMap<>(handlers.handlers());
         all.putAll(downloads.handlers());
         all.putAll(relays.handlers());
+        all.putAll(
+                new TufMirrorHandler(path ->
+                        trustedRoot instanceof FollowedRoot followed
+                                ? followed.mirrored(path)
+                                : Optional.empty())
+                        .handlers());
         return all;
     }
 
@@ -160,6 +169,7 @@ final class ArtifactCapability implements Capability {
                                 INTERVAL,
                                 () -> wanted().forEach(cache::prepare)));
         jobs.start(Job.everywhere("artifact-eviction", INTERVAL, this::evict));
+        jobs.start(Job.everywhere("tuf-mirror", TUF_MIRROR, this::refreshTufMirror));
         jobs.start(Job.onLeader("relay-gauges", GAUGES, relayGauges::refresh));
         components.add(
                 "wanted artifacts",
@@ -173,6 +183,16 @@ final class ArtifactCapability implements Capability {
                                         prefetch.runNow();
                                     }
                                 }));
+    }
+
+    /** A server that has no signed artifact for hosts does not call Sigstore. */
+    private void refreshTufMirror() {
+        if (trustedRoot instanceof FollowedRoot followed
+                && settings.verify().requireSignature()
+                && store.list().stream()
+                        .anyMatch(each -> each.state() instanceof Artifact.State.Ready)) {
+            followed.refreshMirror();
+        }
     }
 
     private void evict() {

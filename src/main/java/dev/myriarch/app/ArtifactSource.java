@@ -143,7 +143,9 @@ final class ArtifactSource {
                             settings.verify().tufRootFile(),
                             caller(settings.source(), url.toString(), outbound),
                             folder.beside("tuf")),
-                    mirror.isEmpty() ? FollowedRoot.AtFirst.BUILT_IN : FollowedRoot.AtFirst.NOTHING,
+                    mirror.isEmpty()
+                            ? FollowedRoot.Fallback.BUILT_IN_UNTIL_FIRST_RESPONSE
+                            : FollowedRoot.Fallback.NONE,
                     clock);
         }
         try {

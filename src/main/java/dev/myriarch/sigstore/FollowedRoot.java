@@ -18,23 +18,25 @@ import java.util.Optional;
 public final class FollowedRoot implements TrustedRoot {
     private static final Logger LOG = System.getLogger("dev.myriarch.sigstore");
 
-    /** What counts where the repository has never answered. */
-    public enum AtFirst {
-        NOTHING,
+    /** The keys that count when the repository fails and its last response has expired. */
+    public enum Fallback {
+        NONE,
         /** For networks without a way out, where nobody named a repository. */
+        BUILT_IN_UNTIL_FIRST_RESPONSE,
+        /** For a server's mirror, which may be empty or outdated through no fault of the host. */
         BUILT_IN
     }
 
     private final TufRepository repository;
-    private final AtFirst atFirst;
+    private final Fallback fallback;
     private final InstantSource clock;
 
     /** One look at a time, or an older answer could be kept after a newer one. */
     private final Coalesced<BundleVerifier> looks;
 
-    public FollowedRoot(TufRepository repository, AtFirst atFirst, InstantSource clock) {
+    public FollowedRoot(TufRepository repository, Fallback fallback, InstantSource clock) {
         this.repository = repository;
-        this.atFirst = atFirst;
+        this.fallback = fallback;
         this.clock = clock;
         this.looks =
                 new Coalesced<>(() -> {
@@ -55,6 +57,21 @@ public final class FollowedRoot implements TrustedRoot {
         }
     }
 
+    /** Updates the copy that hosts follow; a failure is left to the next call. */
+    public void refreshMirror() {
+        try {
+            verifier();
+            repository.fetchEarlierRoots();
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "the TUF mirror for hosts was not updated: {0}", e.getMessage());
+        }
+    }
+
+    /** A file of the copy, by the path that a TUF client requests. It calls no other host. */
+    public Optional<byte[]> mirrored(String path) throws IOException {
+        return repository.mirrored(path);
+    }
+
     private BundleVerifier look() throws IOException {
         Instant now = clock.instant();
         try {
@@ -65,7 +82,9 @@ public final class FollowedRoot implements TrustedRoot {
                 LOG.log(Level.WARNING, "{0}; the last one counts until it expires", e.getMessage());
                 return BundleVerifier.trusting(remembered.get());
             }
-            if (atFirst == AtFirst.BUILT_IN && repository.hasNeverAnswered()) {
+            if (fallback == Fallback.BUILT_IN
+                    || (fallback == Fallback.BUILT_IN_UNTIL_FIRST_RESPONSE
+                            && repository.hasNeverAnswered())) {
                 LOG.log(
                         Level.WARNING,
                         "{0}; the one that this version was built with counts",

@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Where a Sigstore publishes its trusted root, and what is remembered of that place. */
 public final class TufRepository {
@@ -22,6 +24,17 @@ public final class TufRepository {
     /** sigstore-java brings it; all later ones follow from it. */
     private static final String PUBLIC_FIRST_ROOT = "/dev/sigstore/tuf/sigstore-tuf-root/root.json";
 
+    /** Below the URL of a myriarch server. */
+    public static final String MIRROR_PATH = "/api/v1/artifacts/tuf";
+
+    /** The cache keeps only the latest of each file, without its version or hash in the name. */
+    private static final Pattern MIRRORED =
+            Pattern.compile(
+                    "([0-9]{1,9}\\.root\\.json|timestamp\\.json)"
+                            + "|(?:[0-9]{1,9}\\.)?(snapshot\\.json|targets\\.json)"
+                            + "|targets/(?:[0-9a-f]{64}\\.)?(trusted_root\\.json)");
+
+    private static final int MAX_ROOTS = 256;
     private static final String TARGET = "trusted_root.json";
     private static final HttpCall.Limits LIMITS =
             new HttpCall.Limits(Duration.ofSeconds(15), TufClient.MAXIMUM_BYTES, 3);
@@ -64,6 +77,28 @@ public final class TufRepository {
             return Optional.of(new TufClient(cache, cache, now).fetch(firstRoot(), TARGET));
         } catch (IOException expiredOrIncomplete) {
             return Optional.empty();
+        }
+    }
+
+    Optional<byte[]> mirrored(String path) throws IOException {
+        Matcher name = MIRRORED.matcher(path);
+        return name.matches() ? cache.read(name.replaceFirst("$1$2$3")) : Optional.empty();
+    }
+
+    /**
+     * An updater of an older release starts at an older root than this server does. The files are
+     * not verified here: every client verifies what it reads from the cache.
+     */
+    void fetchEarlierRoots() throws IOException {
+        for (int version = 1; version <= MAX_ROOTS && !hasNeverAnswered(); version++) {
+            String name = version + ".root.json";
+            if (cache.read(name).isEmpty()) {
+                Optional<byte[]> content = load(name);
+                if (content.isEmpty()) {
+                    return;
+                }
+                cache.write(name, content.get());
+            }
         }
     }
 

@@ -38,9 +38,17 @@ final class TufOptions {
         return url != null || firstRoot != null || caFile != null || proxy != null;
     }
 
+    boolean hasUrl() {
+        return url != null;
+    }
+
     TufRepository repository(Path cache) {
+        return repository(url == null ? TufRepository.PUBLIC : url, cache);
+    }
+
+    TufRepository repository(URI address, Path cache) {
         return new TufRepository(
-                url == null ? TufRepository.PUBLIC : url,
+                address,
                 Optional.ofNullable(firstRoot),
                 Outbound.ofHost(Optional.ofNullable(caFile), Optional.ofNullable(proxy)).http(),
                 cache);

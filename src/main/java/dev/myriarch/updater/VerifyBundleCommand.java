@@ -4,10 +4,12 @@ import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
 import dev.myriarch.sigstore.FollowedRoot;
+import dev.myriarch.sigstore.TufRepository;
 import dev.myriarch.sigstore.Verdict;
 import dev.myriarch.updater.disk.FileHash;
 import dev.myriarch.updater.settings.IdentityPattern;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -77,6 +79,13 @@ final class VerifyBundleCommand implements Callable<Integer> {
             description = "Fetch Sigstore's current keys instead, and cache them here.")
     private @Nullable Path tufCache;
 
+    @Option(
+            names = "--server",
+            paramLabel = "URL",
+            description =
+                    "With --tuf-cache: fetch the keys from this myriarch server, and use the built-in ones if it has none.")
+    private @Nullable URI server;
+
     @Mixin private final TufOptions tuf = new TufOptions();
 
     @Spec private @Nullable CommandSpec spec;
@@ -106,7 +115,7 @@ final class VerifyBundleCommand implements Callable<Integer> {
 
     private BundleVerifier verifier() throws IOException {
         if (tufCache == null) {
-            if (tuf.isAnyGiven()) {
+            if (tuf.isAnyGiven() || server != null) {
                 throw wrong("nothing is fetched without --tuf-cache");
             }
             return trustedRoot == null
@@ -116,9 +125,22 @@ final class VerifyBundleCommand implements Callable<Integer> {
         if (trustedRoot != null) {
             throw wrong("give --trusted-root or --tuf-cache, not both");
         }
+        if (server != null) {
+            if (tuf.hasUrl()) {
+                throw wrong("give --server or --tuf-url, not both");
+            }
+            URI mirror =
+                    URI.create(
+                            server.toString().replaceFirst("/+$", "") + TufRepository.MIRROR_PATH);
+            return new FollowedRoot(
+                            tuf.repository(mirror, tufCache),
+                            FollowedRoot.Fallback.BUILT_IN,
+                            InstantSource.system())
+                    .verifier();
+        }
         return new FollowedRoot(
                         tuf.repository(tufCache),
-                        FollowedRoot.AtFirst.NOTHING,
+                        FollowedRoot.Fallback.NONE,
                         InstantSource.system())
                 .verifier();
     }

@@ -6,15 +6,20 @@ import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.testing.SigningAuthority;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TufStories;
+import dev.myriarch.updater.MyriarchUpdater;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,8 +58,12 @@ final class FollowedKeysServerTest {
             TufStories.serve(story.resolve("before"), keys);
             assertThat(fetch(server, "0.159.0", before)).contains(READY);
             assertThat(fetch(server, "0.160.0", after)).contains(REFUSED);
+            assertThat(hostAccepts(server, story, before)).isTrue();
+            assertThat(hostAccepts(server, story, after)).isFalse();
             TufStories.serve(story.resolve("after"), keys);
             assertThat(fetch(server, "0.161.0", after)).contains(READY);
+            assertThat(hostAccepts(server, story, after)).isTrue();
+            assertThat(hostAccepts(server, story, before)).isFalse();
         }
 
         TufStories.serve(story.resolve("before"), keys);
@@ -62,6 +71,43 @@ final class FollowedKeysServerTest {
         try (DevServer server = ServerInTest.start(settings, repository)) {
             assertThat(fetch(server, "0.162.0", before)).contains(REFUSED);
             assertThat(fetch(server, "0.163.0", after)).contains(READY);
+        }
+    }
+
+    /** Verifies as an installer does, on a host that reaches only the server. */
+    private boolean hostAccepts(DevServer server, Path story, SigningAuthority signer)
+            throws IOException {
+        byte[] archive = {1, 2, 3};
+        List<String> arguments =
+                List.of(
+                        "verify-bundle",
+                        "--version",
+                        "0.161.0",
+                        "--artifact",
+                        Files.write(folder.resolve("archive"), archive).toString(),
+                        "--bundle",
+                        Files.write(folder.resolve("bundle"), signer.sign(archive, "0.161.0"))
+                                .toString(),
+                        "--tuf-cache",
+                        folder.resolve("host-cache").toString(),
+                        "--tuf-root",
+                        story.resolve("root.json").toString(),
+                        "--server",
+                        server.url().toString());
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                MyriarchUpdater.class.getName()));
+        command.addAll(arguments);
+        try (ProcessUnderTest updater = ProcessUnderTest.start(command, folder, Map.of())) {
+            int exit = updater.awaitEnd(Duration.ofMinutes(2));
+            assertThat(updater.errors().toString()).doesNotContain("no trusted root");
+            assertThat(exit).as("%s", updater.errors()).isIn(0, 1);
+            return exit == 0;
         }
     }
 

@@ -77,7 +77,7 @@ final class OperationTest {
     }
 
     @Test
-    void onlyTheWaysToSignInArePublic() {
+    void onlySignInAndTheSignedFilesOfSigstoreArePublic() {
         List<Operation> open = new ArrayList<>();
         for (Operation operation : Operation.values()) {
             if (operation.permission().equals("public")) {
@@ -91,7 +91,9 @@ final class OperationTest {
                         Operation.OIDC_CALLBACK,
                         Operation.DEV_LOGIN,
                         Operation.BOOTSTRAP_LOGIN,
-                        Operation.PROGRAM_LOGIN);
+                        Operation.PROGRAM_LOGIN,
+                        Operation.GET_TUF_METADATA,
+                        Operation.GET_TUF_TARGET);
     }
 
     private static Map<String, Object> document() throws IOException {

@@ -216,7 +216,7 @@ class TrustedRootServerTest {
                         Optional.of(stories.resolve(story, "root.json")),
                         Outbound.ofHost(Optional.empty(), Optional.empty()).http(),
                         folder.resolve("tuf")),
-                FollowedRoot.AtFirst.BUILT_IN,
+                FollowedRoot.Fallback.BUILT_IN_UNTIL_FIRST_RESPONSE,
                 clock);
     }
 

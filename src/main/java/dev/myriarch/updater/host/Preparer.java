@@ -43,7 +43,7 @@ public final class Preparer implements Preparation {
                         .orElseThrow(() -> new IOException("the offered version is invalid"));
         Path archive = new Download(http, disk, spool, rules.downloads()).load(offer, download);
         new Signatures(rules.signatures(), http, spool.resolveSibling("tuf"))
-                .require(offer.sha256(), offer.signature(), version);
+                .require(offer, version);
         disk.createFolder(staging);
         disk.makeExecutable(staging);
         UpdateRules.Place place = rules.place();

@@ -7,8 +7,10 @@ import dev.myriarch.sigstore.ExpectedSigner;
 import dev.myriarch.sigstore.FollowedRoot;
 import dev.myriarch.sigstore.TufRepository;
 import dev.myriarch.sigstore.Verdict;
+import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.settings.UpdateRules;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -17,6 +19,8 @@ import java.util.Optional;
 
 /** Whether an archive was signed by the release workflow, for the version that was offered. */
 final class Signatures {
+    private static final String ARTIFACTS = "/api/v1/artifacts/";
+
     private final UpdateRules.Signatures rules;
     private final HttpCaller http;
     private final Path tufCache;
@@ -27,32 +31,40 @@ final class Signatures {
         this.tufCache = tufCache;
     }
 
-    /** A host calls nobody whom its settings do not name. */
-    private BundleVerifier verifier() throws IOException {
+    /** Without settings of its own, a host calls only the server that the package came from. */
+    private BundleVerifier verifier(String packageUrl) throws IOException {
         if (rules.trustedRootFile().isPresent()) {
             return BundleVerifier.trusting(rules.trustedRootFile().get());
         }
-        if (rules.tufRepository().isEmpty()) {
-            return BundleVerifier.ofPublicSigstore();
+        if (rules.tufRepository().isPresent()) {
+            return follow(rules.tufRepository().get(), FollowedRoot.Fallback.NONE);
         }
-        TufRepository repository =
-                new TufRepository(rules.tufRepository().get(), Optional.empty(), http, tufCache);
-        return new FollowedRoot(repository, FollowedRoot.AtFirst.NOTHING, InstantSource.system())
-                .verifier();
+        int path = packageUrl.indexOf(ARTIFACTS);
+        return path < 0
+                ? BundleVerifier.ofPublicSigstore()
+                : follow(
+                        URI.create(packageUrl.substring(0, path) + TufRepository.MIRROR_PATH),
+                        FollowedRoot.Fallback.BUILT_IN);
+    }
+
+    private BundleVerifier follow(URI url, FollowedRoot.Fallback fallback) throws IOException {
+        TufRepository repository = new TufRepository(url, Optional.empty(), http, tufCache);
+        return new FollowedRoot(repository, fallback, InstantSource.system()).verifier();
     }
 
     /**
-     * @param bundle empty when there is none, which may be allowed
+     * @param offer its signature is empty when there is none, which may be allowed
      * @throws IOException with the reason when it must not be used
      */
-    void require(String sha256, String bundle, SemanticVersion version) throws IOException {
+    void require(PackageOffer offer, SemanticVersion version) throws IOException {
+        String bundle = offer.signature();
         if (bundle.isEmpty() && !rules.required()) {
             return;
         }
         Verdict verdict =
-                verifier()
+                verifier(offer.url())
                         .verify(
-                                HexFormat.of().parseHex(sha256),
+                                HexFormat.of().parseHex(offer.sha256()),
                                 bundle.getBytes(StandardCharsets.UTF_8),
                                 // Any other release has a valid signature, too.
                                 ExpectedSigner.of(rules.identity(), rules.issuer())

@@ -73,7 +73,7 @@ public record UpdateRules(
 
     /**
      * @param trustedRootFile empty: that of the public Sigstore
-     * @param tufRepository where that is fetched; empty: as the program knows it
+     * @param tufRepository where that is fetched; empty: the server's mirror
      * @param identity of the signer, an anchored pattern
      */
     public record Signatures(

@@ -30,7 +30,7 @@ update:
   relays: true                                       # try the site relay that the server suggests first; false: only the addresses above
   requireSignature: true                             # false: packages without a signature are accepted
   trustedRootFile: ""                                # trusted_root.json of another Sigstore, or a newer one; empty: the public one
-  tufRepositoryUrl: ""                               # where the public one is fetched before an update; empty: use the built-in copy
+  tufRepositoryUrl: ""                               # where the public one is fetched before an update; empty: the server's mirror, else the built-in copy
   certificateIdentityRegexp: "^https://github\\.com/open-telemetry/opentelemetry-collector-releases/\\.github/workflows/base-release\\.yaml@refs/tags/v[0-9]+\\.[0-9]+\\.[0-9]+$" # trusted signer identity, from ^ to $
   oidcIssuer: https://token.actions.githubusercontent.com # expected OIDC issuer of the signer
   preflightValidate: true                            # a new collector has to accept the current configuration first

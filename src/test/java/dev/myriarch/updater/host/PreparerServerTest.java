@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -51,6 +52,7 @@ class PreparerServerTest {
     private final DownloadMeterTest.Recorder download = new DownloadMeterTest.Recorder();
     private HttpServer server;
     private Optional<URI> tufRepository = Optional.empty();
+    private Optional<Path> trustedRoot = Optional.of(ROOT);
     private String signer = WORKFLOW;
     private Duration idleTimeout = Duration.ofSeconds(60);
     private long maximum = 1 << 20;
@@ -136,7 +138,7 @@ class PreparerServerTest {
                                 true),
                         new UpdateRules.Signatures(
                                 true,
-                                Optional.of(ROOT).filter(_ -> tufRepository.isEmpty()),
+                                trustedRoot.filter(_ -> tufRepository.isEmpty()),
                                 tufRepository,
                                 signer,
                                 "https://token.actions.githubusercontent.com"),
@@ -177,6 +179,26 @@ class PreparerServerTest {
                     .as("without the token of the offer")
                     .containsExactly("11.root.json - -");
         }
+    }
+
+    /** The built-in keys are those of the public Sigstore, which did not sign the test package. */
+    @Test
+    void withoutSettingsTheKeysAreRequestedFromTheServerAndElseTheBuiltInOnesCount()
+            throws IOException {
+        trustedRoot = Optional.empty();
+        serve("/packages/api/v1/artifacts/1", Integer.MAX_VALUE);
+        List<String> requested = new CopyOnWriteArrayList<>();
+        server.createContext(
+                "/packages/api/v1/artifacts/tuf",
+                exchange -> {
+                    requested.add(name(exchange) + header(exchange, "Authorization"));
+                    exchange.sendResponseHeaders(404, -1);
+                    exchange.close();
+                });
+        refused(
+                offer("/packages/api/v1/artifacts/1", "good"),
+                "the package signature was rejected");
+        assertThat(requested).as("without the token of the offer").containsExactly("11.root.json");
     }
 
     @Test
