@@ -38,7 +38,7 @@ spec:
       - {key: site.type, operator: In, values: [edge]}
   blueprint: complete
   parameters: {word: two}
-  collector: {distribution: otelcol-contrib, version: 0.161.0}
+  collector: {distribution: otelcol-k8s, version: 0.161.0}
   update:
     executor: webhook
     executorRef: hook

@@ -22,6 +22,12 @@ final class FleetDecoder {
         ObjectView rollout = spec.object("rollout");
         UpdateExecutor executor = UpdateExecutor.of(update.text("executor", "none"));
         Selection selection = selection(update.object("selection"), executor, version, issues);
+        String distribution = distribution(collector, issues);
+        // Updaters get packages from the server, which has no other distribution.
+        if (executor == UpdateExecutor.UPDATER && !distribution.equals(DEFAULT_DISTRIBUTION)) {
+            executor = UpdateExecutor.NONE;
+            selection = Selection.DISABLED;
+        }
         return new Fleet(
                 meta,
                 new Fleet.Presentation(
@@ -32,7 +38,7 @@ final class FleetDecoder {
                         (int) spec.integer("priority", 0)),
                 spec.text("blueprint", ""),
                 spec.parameterValues("parameters"),
-                new Fleet.Collector(collector.text("distribution", DEFAULT_DISTRIBUTION), version),
+                new Fleet.Collector(distribution, version),
                 new Fleet.Updates(
                         executor,
                         update.text("executorRef"),
@@ -41,6 +47,17 @@ final class FleetDecoder {
                         rollout.text("configPolicy", RolloutPolicy.DEFAULT_NAME),
                         rollout.text("versionPolicy", RolloutPolicy.DEFAULT_NAME)),
                 spec.object("bridge").flag("manage", false));
+    }
+
+    private static String distribution(ObjectView collector, Issues issues) {
+        String distribution = collector.text("distribution", DEFAULT_DISTRIBUTION);
+        if (!distribution.equals(DEFAULT_DISTRIBUTION)) {
+            issues.warning(
+                    IssueCode.INVALID_FIELD,
+                    collector.at("distribution"),
+                    "the server installs only otelcol-contrib: this fleet gets configurations, but no installer and no version updates by the executor updater; other executors work");
+        }
+        return distribution;
     }
 
     private static Optional<SemanticVersion> version(ObjectView collector, Issues issues) {

@@ -91,8 +91,8 @@ final class FleetFields {
                             object(
                                     optional(
                                                     "distribution",
-                                                    choice("otelcol-contrib"),
-                                                    "Collector distribution.")
+                                                    TEXT,
+                                                    "Collector distribution. Any other than otelcol-contrib is a warning: the server installs no version of it.")
                                             .or("otelcol-contrib"),
                                     optional(
                                             "version",
