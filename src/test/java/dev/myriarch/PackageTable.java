@@ -39,7 +39,13 @@ final class PackageTable {
                 rule("json", "base: values").with("com.google.gson"),
                 rule("yaml", "base: values and grammars").with("org.snakeyaml"),
                 rule("metrics", "base: grammars").with("com.sun.management", "jdk.management"),
-                rule("config", "base: sizes, durations, secrets", "yaml: the settings file is YAML")
+                rule("alias.metrics", "metrics: derives readings"),
+                rule("alias.settings", "base: values", "yaml: rewrites the settings file"),
+                rule(
+                                "config",
+                                "alias.settings: deprecated names are replaced before decoding",
+                                "base: sizes, durations, secrets",
+                                "yaml: the settings file is YAML")
                         .with("com.google.re2j"),
                 rule("files", "base: digests"),
                 rule(

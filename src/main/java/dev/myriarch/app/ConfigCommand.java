@@ -59,13 +59,27 @@ final class ConfigCommand {
                                 + " secrets.")
         private boolean skipFiles;
 
+        @Option(names = "--files", description = "Deprecated: files are checked by default.")
+        private boolean files;
+
         @Spec private @Nullable CommandSpec spec;
 
         @Override
         public Integer call() {
             Optional<Path> file = Optional.ofNullable(config);
             CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+            if (files && skipFiles) {
+                throw new CommandLine.ParameterException(
+                        commandLine, "use either --files or --skip-files, not both");
+            }
+            if (files) {
+                commandLine
+                        .getOut()
+                        .println("WARNING: --files is deprecated; files are checked by default");
+            }
             try {
+                ConfigFiles.deprecations(file)
+                        .forEach(each -> commandLine.getOut().println(line("WARNING", each)));
                 warnings(file).forEach(each -> commandLine.getOut().println(line("WARNING", each)));
                 check(file);
             } catch (ConfigException e) {

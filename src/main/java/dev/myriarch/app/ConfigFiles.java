@@ -6,14 +6,18 @@ import dev.myriarch.config.ConfigLoader;
 import dev.myriarch.config.GitopsConfig;
 import dev.myriarch.config.Mode;
 import dev.myriarch.config.Problem;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Settings for a start, where everything that is wrong becomes one line. */
 final class ConfigFiles {
+    private static final Logger LOG = System.getLogger(ConfigFiles.class.getName());
     private static final String FOLDER = "dir:";
 
     private ConfigFiles() {}
@@ -76,6 +80,15 @@ final class ConfigFiles {
     /** Where the secrets of a production server are. */
     static ConfigLoader.Secrets secrets(Optional<Path> file) {
         return new ConfigLoader(Mode.PRODUCTION, System.getenv()).secrets(file);
+    }
+
+    /** One warning for each deprecated setting or variable in use, in any mode. */
+    static List<Problem> deprecations(Optional<Path> file) {
+        return new ConfigLoader(Mode.PRODUCTION, System.getenv()).deprecations(file);
+    }
+
+    static void logDeprecations(Optional<Path> file) {
+        deprecations(file).forEach(warning -> LOG.log(Level.WARNING, warning.toString()));
     }
 
     static StartupException wrong(Optional<Path> file, ConfigException e) {

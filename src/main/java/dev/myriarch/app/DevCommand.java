@@ -120,6 +120,7 @@ final class DevCommand implements Callable<Integer> {
                                 scenario()),
                         defaultGitops);
         LogSetup.apply(options.config().telemetry());
+        ConfigFiles.logDeprecations(Optional.ofNullable(config));
         return StopSignal.run(
                 options.config().server().shutdownTimeout(),
                 fail -> {

@@ -1,5 +1,6 @@
 package dev.myriarch.app;
 
+import dev.myriarch.alias.metrics.MetricAliases;
 import dev.myriarch.auth.AuthSettings;
 import dev.myriarch.auth.Role;
 import dev.myriarch.auth.TokenIssuer;
@@ -90,7 +91,7 @@ final class DevServer implements AutoCloseable {
         Optional<TlsIdentity> tls = Listeners.identity(resolver, clock);
         ThreadHttpServer listener = Listeners.bind(options.listen(), resolver, tls, "--listen");
         components.add("bound listener", () -> listener.stop(0));
-        MetricRegistry metrics = new MetricRegistry();
+        MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
         HttpMetrics requests = new HttpMetrics(metrics);
         Optional<ThreadHttpServer> metricsListener =
                 Listeners.bindMetrics(options.config(), resolver, components);

@@ -1,5 +1,6 @@
 package dev.myriarch.app;
 
+import dev.myriarch.alias.metrics.MetricAliases;
 import dev.myriarch.auth.Role;
 import dev.myriarch.auth.TokenIssuer;
 import dev.myriarch.base.Secret;
@@ -77,7 +78,7 @@ final class ProductionServer implements AutoCloseable {
         List<SeededToken> enrollmentTokens = SeededToken.read(config.opamp());
         Optional<TlsIdentity> tls = Listeners.identity(resolver, clock);
         ThreadHttpServer listener = bindMain(config, resolver, tls, components);
-        MetricRegistry metrics = new MetricRegistry();
+        MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
         HttpMetrics requests = new HttpMetrics(metrics);
         Optional<ThreadHttpServer> metricsListener =
                 Listeners.bindMetrics(config, resolver, components);

@@ -46,6 +46,7 @@ final class ServeCommand implements Callable<Integer> {
         Optional<Path> file = Optional.ofNullable(config);
         Config settings = ConfigFiles.load(Mode.PRODUCTION, file);
         LogSetup.apply(settings.telemetry());
+        ConfigFiles.logDeprecations(file);
         SettingWarnings.of(settings, ConfigFiles.secrets(file), true)
                 .forEach(warning -> LOG.log(Level.WARNING, warning.toString()));
         int room = ConnectionPlaces.of(settings).agents();

@@ -330,7 +330,9 @@ final class SettingsResolver {
                                 .map(user ->
                                         new AuthSettings.DevelopmentUser(
                                                 user.username(),
-                                                user.password(),
+                                                user.password().reveal().isEmpty()
+                                                        ? generatedPassword
+                                                        : user.password(),
                                                 Role.of(user.role()).orElseThrow()));
         return users.sorted(Comparator.comparing(AuthSettings.DevelopmentUser::role).reversed())
                 .toList();

@@ -46,7 +46,7 @@ public record AuthConfig(
         }
     }
 
-    /** Somebody who signs in with a password that stands in the settings. */
+    /** A development user; with an empty password, the generated one applies. */
     public record DevUser(String username, Secret password, String role) {
         static DevUser decode(Section section) {
             return new DevUser(

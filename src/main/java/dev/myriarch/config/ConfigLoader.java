@@ -1,6 +1,9 @@
 package dev.myriarch.config;
 
+import dev.myriarch.alias.settings.SettingAlias;
+import dev.myriarch.alias.settings.SettingsUpgrade;
 import dev.myriarch.base.Value;
+import dev.myriarch.yaml.Position;
 import dev.myriarch.yaml.YamlException;
 import dev.myriarch.yaml.YamlLimits;
 import dev.myriarch.yaml.YamlNode;
@@ -108,9 +111,15 @@ public final class ConfigLoader {
 
     private Decoded decode(String yaml) {
         Problems problems = new Problems();
-        Environment environment = new Environment(variables);
+        SettingsUpgrade upgrade = upgrade(yaml);
+        upgrade.errors()
+                .forEach(note -> problems.add(note.name(), note.position(), note.message()));
+        Environment environment = new Environment(upgrade.variables());
+        SettingAlias.ALL.stream()
+                .filter(SettingAlias::hasVariable)
+                .forEach(alias -> environment.ignore(alias.name()));
         Decoding decoding = new Decoding(environment, problems);
-        Section root = Section.root(decoding, layers(yaml));
+        Section root = Section.root(decoding, layers(upgrade.file()));
         Config config = Config.decode(mode, root);
         root.reportUnknown();
         environment.reportUnknown(Environment.PREFIX, problems);
@@ -119,8 +128,24 @@ public final class ConfigLoader {
             ProductionRules.check(config, problems);
             UnusedSettings.check(decoding.changed(), problems);
         }
+        problems.nameOrigins(upgrade::origin);
         problems.throwIfAny();
         return new Decoded(config, decoding);
+    }
+
+    /** One warning for each deprecated setting or variable in use. */
+    public List<Problem> deprecations(Optional<Path> file) {
+        return upgrade(file.map(ConfigLoader::read).orElse("")).warnings().stream()
+                .map(note -> new Problem(note.name(), note.position(), note.message()))
+                .toList();
+    }
+
+    private SettingsUpgrade upgrade(String yaml) {
+        return SettingsUpgrade.of(root(yaml), variables, new Environment(variables));
+    }
+
+    private static MappingNode root(String yaml) {
+        return parse(yaml).orElse(new MappingNode(new Position(1, 1), false, List.of()));
     }
 
     /**
@@ -131,7 +156,8 @@ public final class ConfigLoader {
         Problems problems = new Problems();
         Environment environment = new Environment(variables);
         Decoding decoding = new Decoding(environment, problems);
-        Section root = Section.root(decoding, layers(file.map(ConfigLoader::read).orElse("")));
+        Section root =
+                Section.root(decoding, layers(root(file.map(ConfigLoader::read).orElse(""))));
         DatabaseConfig database = root.section("database", DatabaseConfig::decode);
         environment.reportUnknown(Environment.PREFIX + "DATABASE_", problems);
         problems.throwIfAny();
@@ -150,9 +176,9 @@ public final class ConfigLoader {
         return resource("myriarchd.yaml");
     }
 
-    private List<MappingNode> layers(String yaml) {
+    private List<MappingNode> layers(MappingNode file) {
         List<MappingNode> layers = new ArrayList<>();
-        parse(yaml).ifPresent(layers::add);
+        layers.add(file);
         if (mode == Mode.DEVELOPMENT) {
             parse(resource("development.yaml")).ifPresent(layers::add);
         }

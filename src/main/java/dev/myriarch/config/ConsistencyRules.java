@@ -240,8 +240,6 @@ final class ConsistencyRules {
             problems.addIf(user.username().isBlank(), path + ".username", "must not be empty");
             problems.addIf(
                     !names.add(user.username()), path + ".username", "is the name of another user");
-            problems.addIf(
-                    user.password().reveal().isEmpty(), path + ".password", "must not be empty");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.myriarch.config;
 
+import dev.myriarch.alias.settings.SettingAlias;
+import dev.myriarch.alias.settings.SettingsUpgrade;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * server.publicUrl}, as does {@code MYRIARCH_SERVER_PUBLICURL}, because underscores do not count;
  * and {@code ${NAME}} in a text stands for any of them. Confined to one thread.
  */
-final class Environment {
+final class Environment implements SettingsUpgrade.Variables {
     static final String PREFIX = "MYRIARCH_";
 
     /** Variables that are no settings of the server. */
@@ -30,6 +32,7 @@ final class Environment {
                     "MYRIARCH_DEV_POSTGRES_ARCHIVE",
                     "MYRIARCH_DEV_POSTGRES_BIN",
                     "MYRIARCH_EXEC_",
+                    SettingAlias.SECRET_VARIABLES,
                     "MYRIARCH_TEST_");
 
     /** What Kubernetes adds to a container for a Service whose name begins with myriarch. */
@@ -71,8 +74,8 @@ final class Environment {
         return name.replace("_", "");
     }
 
-    /** The variable that overrides the setting at {@code path}. */
-    String variable(String path) {
+    @Override
+    public String variable(String path) {
         StringBuilder name = new StringBuilder(prefix);
         for (int at = 0; at < path.length(); at++) {
             char c = path.charAt(at);
@@ -86,11 +89,23 @@ final class Environment {
 
     /** The value of the variable that overrides {@code path}. */
     Optional<String> override(String path) {
-        String name = variable(path);
-        known.add(name);
-        return spellings.getOrDefault(plain(name), List.of()).stream()
-                .findFirst()
-                .map(variables::get);
+        known.add(variable(path));
+        return setFor(path).stream().findFirst().map(variables::get);
+    }
+
+    @Override
+    public List<String> setFor(String path) {
+        return List.copyOf(spellings.getOrDefault(plain(variable(path)), List.of()));
+    }
+
+    @Override
+    public Optional<String> resolve(String text) {
+        return expand(text, "", new Problems());
+    }
+
+    /** The variable of {@code path} overrides nothing; references to it still work. */
+    void ignore(String path) {
+        spellings.remove(plain(variable(path)));
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.myriarch.yaml.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Collects problems, so that one run shows all of them. Confined to one thread. */
 public final class Problems {
@@ -34,6 +35,18 @@ public final class Problems {
     /** Whether a problem of the setting is known. */
     public boolean isNamed(String path) {
         return problems.stream().anyMatch(problem -> problem.path().equals(path));
+    }
+
+    /** Adds the deprecated name to the problems of a setting that got its value from one. */
+    void nameOrigins(Function<String, Optional<String>> origins) {
+        problems.replaceAll(problem ->
+                origins.apply(problem.path())
+                        .map(origin ->
+                                new Problem(
+                                        problem.path(),
+                                        problem.position(),
+                                        problem.message() + "; it is set as " + origin))
+                        .orElse(problem));
     }
 
     void throwIfAny() {

@@ -160,7 +160,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
                 List<AgentToServer> together = withFollowers(first, open);
                 long since = System.nanoTime();
                 Conversation.Reply reply = conversation.receive(together);
-                together.forEach(_ -> metrics.received(since));
+                together.forEach(_ -> metrics.received(Transport.WEBSOCKET, since));
                 yield () -> answer(together, reply);
             }
         };
@@ -202,7 +202,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
         Optional<byte[]> answer = conversation.receiveNow(heartbeat.get());
         if (answer.isPresent()) {
             malformed = 0;
-            metrics.received(since);
+            metrics.received(Transport.WEBSOCKET, since);
             metrics.sent();
         }
         return answer;

@@ -158,7 +158,7 @@ final class OpampEndpoint implements HttpHandler {
             case Framing.Decoded.Message(AgentToServer message) -> {
                 long since = System.nanoTime();
                 Answer answer = new Answer(200, conversations.poll(poll, message).toByteArray());
-                metrics.received(since);
+                metrics.received(Transport.HTTP, since);
                 metrics.sent();
                 yield answer;
             }

@@ -20,7 +20,8 @@ final class OpampMetrics {
 
     private final MetricRegistry registry;
     private final Counter rejected;
-    private final LongAdder received = new LongAdder();
+    private final LongAdder receivedByWebSocket = new LongAdder();
+    private final LongAdder receivedByHttp = new LongAdder();
     private final LongAdder sent = new LongAdder();
     private final Histogram durations;
     private final Counter malformed;
@@ -43,12 +44,16 @@ final class OpampMetrics {
         registry.computed(
                 "myriarch_opamp_messages_total",
                 MetricType.COUNTER,
-                "Messages from agents (in) and to agents (out).",
-                List.of("direction"),
+                "Messages from agents (in, by transport) and to agents (out).",
+                List.of("direction", "transport"),
                 () ->
                         Map.of(
-                                List.of("in"), (double) received.sum(),
-                                List.of("out"), (double) sent.sum()));
+                                List.of("in", Transport.WEBSOCKET.text()),
+                                (double) receivedByWebSocket.sum(),
+                                List.of("in", Transport.HTTP.text()),
+                                (double) receivedByHttp.sum(),
+                                List.of("out", ""),
+                                (double) sent.sum()));
         durations =
                 registry.histogram(
                         "myriarch_opamp_message_duration_seconds",
@@ -138,8 +143,8 @@ final class OpampMetrics {
      *
      * @param since {@link System#nanoTime} when that began
      */
-    void received(long since) {
-        received.increment();
+    void received(Transport transport, long since) {
+        (transport == Transport.HTTP ? receivedByHttp : receivedByWebSocket).increment();
         durations.observe(Duration.ofNanos(System.nanoTime() - since));
     }
 

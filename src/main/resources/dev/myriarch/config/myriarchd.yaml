@@ -87,7 +87,7 @@ auth:
   downloadTokenSecretFile: ""       # signing key for download tokens, 32 bytes or more, the same for all replicas; empty: the database keeps one
   devLogin:
     enabled: false                  # plain passwords, for myriarchd dev only
-    users: []                       # username, password, role; empty: admin, operator and viewer with a generated password
+    users: []                       # username, password (default: generated), role; empty: admin, operator and viewer with a generated password
   bootstrapAdmin:
     enabled: false                  # an administrator without an identity provider
     username: admin                 # username for signing in

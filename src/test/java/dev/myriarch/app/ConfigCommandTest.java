@@ -71,6 +71,20 @@ class ConfigCommandTest {
     }
 
     @Test
+    void deprecatedFlagAndSettingWorkWithOneWarningEach() throws IOException {
+        Files.writeString(config, "opamp: {maxMessageBytes: 2097152}\n", StandardOpenOption.APPEND);
+
+        CommandRun run = validate("--files");
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("auth.bootstrapAdmin.passwordHashFile");
+        assertThat(String.join("\n", run.out()))
+                .containsOnlyOnce("--files is deprecated")
+                .containsOnlyOnce("opamp.maxMessageBytes: is deprecated; use opamp.maxMessageSize");
+        assertThat(validate("--files", "--skip-files").code()).isEqualTo(2);
+    }
+
+    @Test
     void filesAreReadUnlessTheyAreSkipped() throws IOException {
         assertThat(validate("--skip-files").code()).isZero();
         assertThat(validate("--skip-files").out()).endsWith("OK: " + config + " is valid");

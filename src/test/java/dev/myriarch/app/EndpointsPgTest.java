@@ -181,8 +181,12 @@ class EndpointsPgTest {
     void everyAnswerIsNumberedLoggedAndCountedOnceAndHasItsHeaders(Expected expected)
             throws IOException {
         String series =
-                "myriarch_http_requests_total{listener=\"main\",method=\"%s\",route=\"%s\",code=\"%d\"} "
-                        .formatted(expected.method(), expected.route(), expected.status());
+                "myriarch_http_requests_total{listener=\"main\",method=\"%s\",route=\"%s\",code=\"%d\",status=\"%dxx\"} "
+                        .formatted(
+                                expected.method(),
+                                expected.route(),
+                                expected.status(),
+                                expected.status() / 100);
         double before = value(series);
 
         RawClient.Answer answer = client.send(expected.request()).read();

@@ -147,7 +147,6 @@ class ConfigLoaderTest {
                 "auth: {oidc: {roleMapping: {root: [a]}}} | auth.oidc.roleMapping.root",
                 "auth: {oidc: {enabled: true, clientId: x}} | auth.oidc.issuerUrl",
                 "auth: {oidc: {enabled: true, clientId: x}} | auth.oidc",
-                "auth: {devLogin: {users: [{username: a}]}} | auth.devLogin.users[0].password",
                 "auth: {devLogin: {users: [{username: a, password: b, role: root}]}} |"
                         + " auth.devLogin.users[0].role",
                 "dev: {seedEnrollmentToken: myre_short} | dev.seedEnrollmentToken",
