@@ -45,8 +45,8 @@ public sealed interface AgentWrite {
     /** The hash was offered once more, as an operator wanted: from now on its failures count. */
     record Offered(ConfigHash hash) implements AgentWrite {}
 
-    /** Marks the hash as failed, when it still is the desired one. */
-    record Failed(ConfigHash hash) implements AgentWrite {}
+    /** Marks the hash as failed and stores the error, when it still is the desired one. */
+    record Failed(ConfigFailure failure) implements AgentWrite {}
 
     /** Takes the mark of the hash away. */
     record NotFailed(ConfigHash hash) implements AgentWrite {}

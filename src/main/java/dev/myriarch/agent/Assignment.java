@@ -33,9 +33,17 @@ public record Assignment(
      * @param failuresFrom only a failure that was reported after this time says something about it;
      *     far in the future until it is offered once more, when an operator asked for that; empty
      *     when all do
+     * @param failure why it is marked as failed; empty when it is not
      */
-    public record Offer(Optional<String> fleet, Optional<Instant> failuresFrom) {
+    public record Offer(
+            Optional<String> fleet,
+            Optional<Instant> failuresFrom,
+            Optional<ConfigFailure> failure) {
         public static final Offer NONE = new Offer(Optional.empty(), Optional.empty());
+
+        public Offer(Optional<String> fleet, Optional<Instant> failuresFrom) {
+            this(fleet, failuresFrom, Optional.empty());
+        }
     }
 
     /** The fleet that the desired configuration was rendered for. */

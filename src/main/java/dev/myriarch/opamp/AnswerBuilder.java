@@ -3,6 +3,7 @@ package dev.myriarch.opamp;
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentWrite;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.audit.AuditAction;
 import dev.myriarch.domain.AgentKind;
 import dev.myriarch.domain.Severity;
@@ -108,7 +109,7 @@ final class AnswerBuilder {
     private void failedAgain(AgentSession session, Reconciliation.FailedAgain failed, Instant now) {
         KnownAgent agent = session.state().agent();
         writer.tell(
-                new AgentWrite.Failed(failed.hash()),
+                new AgentWrite.Failed(new ConfigFailure(failed.hash(), failed.error(), now)),
                 AgentEventType.CONFIG_FAILED.event(
                         session.id(),
                         now,

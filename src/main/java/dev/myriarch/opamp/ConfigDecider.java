@@ -3,7 +3,9 @@ package dev.myriarch.opamp;
 import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.Reported;
+import dev.myriarch.agent.ShortCause;
 import dev.myriarch.domain.AgentKind;
+import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.RemoteConfigStatus;
 import dev.myriarch.opamp.AgentMessage.EffectiveConfigReport;
 import dev.myriarch.opamp.AgentMessage.RemoteConfigReport;
@@ -44,6 +46,10 @@ final class ConfigDecider {
             draft.add(new AgentWrite.RemoteConfig(status));
             draft.agent(draft.agent().withRemoteConfig(status));
             statusEvent(draft, report);
+            if (report.status() == RemoteConfigStatus.FAILED
+                    && report.hash().filter(draft.agent().wanted()::isFailed).isPresent()) {
+                FailedMark.store(draft, status);
+            }
         }
     }
 
@@ -51,16 +57,30 @@ final class ConfigDecider {
         Map<String, String> details = new LinkedHashMap<>();
         report.hash().ifPresent(hash -> details.put("hash", hash.hex()));
         switch (report.status()) {
-            case APPLIED ->
-                    draft.event(
-                            AgentEventType.CONFIG_APPLIED, "applied the configuration", details);
+            case APPLIED -> {
+                Optional<ConfigHash> failed =
+                        draft.agent()
+                                .wanted()
+                                .failed()
+                                .filter(hash ->
+                                        report.hash()
+                                                .filter(applied -> !applied.equals(hash))
+                                                .isPresent());
+                failed.ifPresent(hash -> details.put("failedHash", hash.hex()));
+                draft.event(
+                        AgentEventType.CONFIG_APPLIED,
+                        failed.isPresent()
+                                ? "the supervisor rolled back to the previous configuration"
+                                : "applied the configuration",
+                        details);
+            }
             case FAILED -> {
                 details.put("error", report.error());
                 draft.event(
                         AgentEventType.CONFIG_FAILED,
                         report.error().isEmpty()
                                 ? "the configuration failed"
-                                : "the configuration failed: " + report.error(),
+                                : "the configuration failed: " + ShortCause.of(report.error()),
                         details);
             }
             case APPLYING, UNSET -> {}

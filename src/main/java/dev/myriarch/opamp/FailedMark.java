@@ -2,6 +2,7 @@ package dev.myriarch.opamp;
 
 import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentWrite;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.RemoteConfigStatus;
@@ -55,6 +56,14 @@ final class FailedMark {
                 && agent.remoteConfig().get().status() == RemoteConfigStatus.FAILED;
     }
 
+    /** Stores the error and the time of a failed status with the mark of its hash. */
+    static void store(DecisionDraft draft, Reported.RemoteConfig status) {
+        draft.add(
+                new AgentWrite.Failed(
+                        new ConfigFailure(
+                                status.hash().orElseThrow(), status.error(), status.at())));
+    }
+
     /** Sets the mark, or takes it away. */
     static void decide(DecisionDraft draft) {
         KnownAgent agent = draft.agent();
@@ -69,7 +78,7 @@ final class FailedMark {
         }
         draft.agent(agent.withWanted(agent.wanted().withFailed(mark)));
         if (mark.isPresent()) {
-            draft.add(new AgentWrite.Failed(mark.get()));
+            store(draft, agent.remoteConfig().orElseThrow());
             return;
         }
         ConfigHash hash = before.orElseThrow();

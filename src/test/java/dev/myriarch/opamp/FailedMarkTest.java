@@ -86,6 +86,26 @@ class FailedMarkTest {
     }
 
     @Test
+    void rollbackKeepsTheMarkAndTheEventNamesIt() {
+        KnownAgent failed =
+                collector(Optional.of(NEW), reported(NEW, RemoteConfigStatus.FAILED))
+                        .withFailed(NEW);
+        MessageDecision decision =
+                MessageDecider.decide(
+                        session(failed),
+                        Fixture.status(8, OLD, RemoteConfigStatus.APPLIED),
+                        Fixture.ORIGIN,
+                        NOW);
+
+        assertThat(decision.state().agent().wanted().failed()).contains(NEW);
+        assertThat(decision.changes())
+                .noneMatch(AgentWrite.Failed.class::isInstance)
+                .filteredOn(AgentWrite.Event.class::isInstance)
+                .extracting(change -> ((AgentWrite.Event) change).event().text())
+                .containsExactly("the supervisor rolled back to the previous configuration");
+    }
+
+    @Test
     void anOfferThatChangesNothingOfAFailureIsUnanswered() {
         SessionState state =
                 session(collector(Optional.of(NEW), reported(NEW, RemoteConfigStatus.FAILED)));

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentWrite;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.base.Brand;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentKind;
@@ -402,11 +403,12 @@ class MessageDeciderTest {
     void aFailureOfTheDesiredConfigurationMarksItAndAnyOtherDoesNot() {
         SessionState wanted = session(collector(Optional.of(NEW), Optional.empty()));
         MessageDecision failed = decide(wanted, status(8, NEW, RemoteConfigStatus.FAILED));
-        assertThat(failed.changes()).contains(new AgentWrite.Failed(NEW));
+        assertThat(failed.changes())
+                .contains(new AgentWrite.Failed(new ConfigFailure(NEW, "", NOW)));
         assertThat(events(failed)).containsExactly("config_failed");
         assertThat(failed.state().agent().wanted().isFailed(NEW)).isTrue();
         assertThat(decide(wanted, status(8, OLD, RemoteConfigStatus.FAILED)).changes())
-                .doesNotContain(new AgentWrite.Failed(OLD));
+                .noneMatch(AgentWrite.Failed.class::isInstance);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.myriarch.testing;
 
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.AgentWrite;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.PackageReport;
 import dev.myriarch.agent.Reported;
@@ -101,8 +102,16 @@ public final class AgentReports {
         return store.write(id, List.of(new AgentWrite.Components(reported, components)), now);
     }
 
-    /** Marks the configuration as failed, when it still is the desired one. */
+    /**
+     * Marks the configuration as failed with the last reported error, when it still is the desired
+     * one.
+     */
     public static boolean failed(AgentStore store, AgentId id, ConfigHash hash) {
-        return store.write(id, List.of(new AgentWrite.Failed(hash)), Instant.EPOCH);
+        ConfigFailure failure =
+                store.find(id)
+                        .flatMap(agent -> agent.reported().remoteConfig())
+                        .map(status -> new ConfigFailure(hash, status.error(), status.at()))
+                        .orElse(new ConfigFailure(hash, "", Instant.EPOCH));
+        return store.write(id, List.of(new AgentWrite.Failed(failure)), Instant.EPOCH);
     }
 }

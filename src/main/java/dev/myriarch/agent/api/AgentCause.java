@@ -4,7 +4,9 @@ import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentStanding;
 import dev.myriarch.agent.AgentState;
 import dev.myriarch.agent.Assignment;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.ConfigProof;
+import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.ShortCause;
 import dev.myriarch.agent.Upkeep;
 import dev.myriarch.domain.AgentKind;
@@ -48,14 +50,24 @@ final class AgentCause {
         if (!agent.assignment().sync().equals("failed")) {
             return Optional.empty();
         }
-        String message =
-                agent.reported()
-                        .remoteConfig()
-                        .filter(status -> status.status() == RemoteConfigStatus.FAILED)
-                        .map(status -> ShortCause.of(status.error()))
-                        .orElse("");
+        String cause = agent.assignment().offer().failure().map(ConfigFailure::cause).orElse("");
         return Optional.of(
-                "configuration failed: " + (message.isBlank() ? "no reason given" : message));
+                (isRolledBack(agent)
+                                ? "configuration failed and the supervisor rolled back: "
+                                : "configuration failed: ")
+                        + (cause.isBlank() ? "no reason given" : cause));
+    }
+
+    /** Whether the agent reports another configuration as applied than the one that failed. */
+    static boolean isRolledBack(Agent agent) {
+        Optional<ConfigHash> failed = agent.assignment().failed();
+        return failed.isPresent()
+                && agent.reported()
+                        .remoteConfig()
+                        .filter(status -> status.status() == RemoteConfigStatus.APPLIED)
+                        .flatMap(Reported.RemoteConfig::hash)
+                        .filter(applied -> !applied.equals(failed.get()))
+                        .isPresent();
     }
 
     private static Optional<String> quarantine(Agent agent) {

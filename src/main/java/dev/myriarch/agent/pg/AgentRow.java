@@ -3,6 +3,7 @@ package dev.myriarch.agent.pg;
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentLinks;
 import dev.myriarch.agent.Assignment;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.Connection;
 import dev.myriarch.agent.Description;
@@ -30,6 +31,7 @@ final class AgentRow {
             effective_config_at, components_reported, components_hash, remote_config_hash,
             remote_config_status, remote_config_error, remote_config_at, fleet_name, assigned_config_hash,
             desired_config_hash, failed_config_hash, target_version, assignment_error, assigned_at,
+            failed_config_error, failed_config_at,
             failures_count_from, desired_fleet, config_sync, created_at, restart_requested_at,
             resync_requested_at, conflict_at,
             conflict_count, conflict_reason, config_proof, config_proof_offer, config_proof_report,
@@ -154,7 +156,20 @@ final class AgentRow {
                 row.text("config_sync"),
                 new Assignment.Offer(
                         row.optionalText("desired_fleet"),
-                        row.optionalInstant("failures_count_from")));
+                        row.optionalInstant("failures_count_from"),
+                        hash(row, "failed_config_hash").flatMap(hash -> failure(row, hash))));
+    }
+
+    /** The last status comes first: a replica of an earlier version stores the error only there. */
+    private static Optional<ConfigFailure> failure(Row row, ConfigHash hash) {
+        boolean isLastStatus =
+                hash(row, "remote_config_hash").equals(Optional.of(hash))
+                        && RemoteConfigStatus.FAILED
+                                .text()
+                                .equals(row.text("remote_config_status"));
+        String error = row.text(isLastStatus ? "remote_config_error" : "failed_config_error");
+        return row.optionalInstant(isLastStatus ? "remote_config_at" : "failed_config_at")
+                .map(at -> new ConfigFailure(hash, error, at));
     }
 
     private static Optional<ConfigHash> hash(Row row, String column) {

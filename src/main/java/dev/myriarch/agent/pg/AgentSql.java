@@ -187,7 +187,8 @@ final class AgentSql {
 
     static final String MARK_FAILED =
             """
-            UPDATE agents SET failed_config_hash = ?
+            UPDATE agents SET failed_config_hash = ?, failed_config_error = ?, failed_config_at = ?,
+              config_cause = ?
             WHERE id = ? AND desired_config_hash = ?
             """;
 

@@ -2,6 +2,7 @@ package dev.myriarch.agent.pg;
 
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentWrite;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.Reported;
@@ -115,12 +116,7 @@ final class AgentWrites {
                                     .instant("at", now)
                                     .in(AgentSql.OFFERED),
                             false);
-            case AgentWrite.Failed(ConfigHash hash) ->
-                    change(
-                            AgentSql.MARK_FAILED,
-                            false,
-                            parameters ->
-                                    parameters.text(hash.hex()).uuid(id.uuid()).text(hash.hex()));
+            case AgentWrite.Failed(ConfigFailure failure) -> markFailed(failure);
             case AgentWrite.NotFailed(ConfigHash hash) ->
                     change(
                             AgentSql.UNMARK_FAILED,
@@ -282,8 +278,23 @@ final class AgentWrites {
         report().value("remote_config_hash", ReportSql.nullable(status.hash().map(ConfigHash::hex)))
                 .text("remote_config_status", status.status().text())
                 .text("remote_config_error", status.error())
-                .text("config_cause", ShortCause.of(status.error()))
                 .instant("remote_config_at", status.at());
+    }
+
+    private void markFailed(ConfigFailure failure) {
+        String error = StoredText.of(failure.error());
+        String cause = StoredText.of(failure.cause());
+        change(
+                AgentSql.MARK_FAILED,
+                false,
+                parameters ->
+                        parameters
+                                .text(failure.hash().hex())
+                                .text(error)
+                                .instant(failure.at())
+                                .text(cause)
+                                .uuid(id.uuid())
+                                .text(failure.hash().hex()));
     }
 
     private void components(AgentWrite.Components reported) {

@@ -45,7 +45,6 @@ final class ReportSql {
                                     new Column("remote_config_status", "text"),
                                     new Column("remote_config_error", "text"),
                                     new Column("remote_config_at", "timestamptz"),
-                                    new Column("config_cause", "text"),
                                     new Column("components_reported", "text"),
                                     new Column("components_hash", "text"),
                                     new Column("config_proof", "text"),

@@ -12,6 +12,7 @@ import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentStanding;
 import dev.myriarch.agent.AgentState;
 import dev.myriarch.agent.Assignment;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.Connection;
 import dev.myriarch.agent.Reported;
@@ -37,18 +38,41 @@ final class AgentCauseTest {
 
     @Test
     void aFailedConfigurationComesFirst() {
-        Agent agent =
-                with(
-                        with(FAILED, offline(DisconnectCause.NETWORK)),
-                        remote(RemoteConfigStatus.FAILED, NEW, "bad exporter\n  at line 3"));
+        Agent agent = with(failed("bad exporter\n  at line 3"), offline(DisconnectCause.NETWORK));
 
         assertThat(cause(agent)).contains("configuration failed: bad exporter at line 3");
         assertThat(cause(FAILED)).contains("configuration failed: no reason given");
     }
 
     @Test
+    void keepsTheCauseAfterTheSupervisorRolledBack() {
+        Agent agent = with(failed("bad exporter"), remote(RemoteConfigStatus.APPLIED, OLD, ""));
+
+        assertThat(cause(agent))
+                .contains("configuration failed and the supervisor rolled back: bad exporter");
+    }
+
+    private static Agent failed(String error) {
+        return with(
+                with(healthy(), remote(RemoteConfigStatus.FAILED, NEW, error)),
+                new Assignment(
+                        Optional.of("edge"),
+                        Optional.of(NEW),
+                        Optional.of(NEW),
+                        Optional.of(NEW),
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        "failed",
+                        new Assignment.Offer(
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(new ConfigFailure(NEW, error, SampleAgents.NOW)))));
+    }
+
+    @Test
     void aMessageWithoutEndIsCut() {
-        Agent agent = with(FAILED, remote(RemoteConfigStatus.FAILED, NEW, "x".repeat(5000)));
+        Agent agent = failed("x".repeat(5000));
 
         assertThat(cause(agent))
                 .hasValueSatisfying(

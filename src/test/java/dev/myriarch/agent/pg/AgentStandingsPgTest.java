@@ -87,6 +87,7 @@ class AgentStandingsPgTest {
                                     + number
                                     + "\"",
                             NOW));
+            AgentReports.failed(STORE, agent, HASH);
         }
         add(5, AgentKind.COLLECTOR, "c");
         add(6, AgentKind.UPDATER, "d");

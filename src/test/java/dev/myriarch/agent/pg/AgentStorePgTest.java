@@ -9,6 +9,7 @@ import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.AgentWrite;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.base.UuidV7;
@@ -678,6 +679,35 @@ class AgentStorePgTest {
         assertThat(read(id).assignment().sync()).isEqualTo("failed");
         assertThat(STORE.requestResync(id, NOW)).isTrue();
         assertThat(read(id).assignment().sync()).isEqualTo("in_sync");
+    }
+
+    @Test
+    void keepsErrorAndCauseOfTheFailedHashWhenTheSupervisorRollsBack() {
+        AgentId id = registered();
+        ConfigHash hash = new ConfigHash("ab".repeat(32));
+        ConfigFailure failure = new ConfigFailure(hash, "Error: no disk", NOW);
+        desire(id, hash);
+        STORE.write(id, List.of(new AgentWrite.Failed(failure)), NOW);
+        AgentReports.remoteConfig(
+                STORE,
+                id,
+                new Reported.RemoteConfig(
+                        Optional.of(new ConfigHash("cd".repeat(32))),
+                        RemoteConfigStatus.APPLIED,
+                        "",
+                        NOW.plusSeconds(30)));
+
+        assertThat(read(id).assignment().offer().failure()).contains(failure);
+        assertThat(
+                        DATABASE.database()
+                                .list(
+                                        "SELECT cause FROM agent_listing WHERE agent_id = ?",
+                                        parameters -> parameters.uuid(id.uuid()),
+                                        row -> row.text("cause")))
+                .containsExactly("no disk");
+
+        assertThat(STORE.requestResync(id, NOW)).isTrue();
+        assertThat(read(id).assignment().offer().failure()).isEmpty();
     }
 
     @Test

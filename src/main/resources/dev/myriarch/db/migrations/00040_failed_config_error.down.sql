@@ -1,0 +1,1 @@
+ALTER TABLE agents DROP COLUMN failed_config_at, DROP COLUMN failed_config_error;
