@@ -42,6 +42,9 @@ public enum AgentEventType {
     CONFIG_DIFFERS(
             "The configuration that the agent runs is not the one that it reports as applied.",
             Severity.WARNING),
+    CONFIG_REPORT_TOO_LARGE(
+            "The effective configuration that the agent reported is above the size limit; it is not stored or compared.",
+            Severity.WARNING),
     BRIDGE_LOCKED(
             "Something was held back, because the agent is an OpAMP Bridge that its fleet does not"
                     + " manage.",

@@ -9,6 +9,33 @@ record ConfigPath(List<String> keys) {
     private static final Set<String> SECTIONS =
             Set.of("receivers", "processors", "exporters", "connectors", "extensions");
 
+    /** Settings whose text the components take as it is. */
+    private static final Set<String> VERBATIM =
+            Set.of(
+                    "endpoint",
+                    "key",
+                    "value",
+                    "from_attribute",
+                    "directory",
+                    "path",
+                    "include",
+                    "exclude",
+                    "statements",
+                    "conditions",
+                    "ca_file",
+                    "cert_file",
+                    "key_file",
+                    "storage",
+                    "authenticator");
+
+    /** The id of a component or pipeline as collectors report it. */
+    static String id(String offered) {
+        int slash = offered.indexOf('/');
+        return slash < 0
+                ? offered.strip()
+                : offered.substring(0, slash).strip() + "/" + offered.substring(slash + 1).strip();
+    }
+
     ConfigPath with(String key) {
         List<String> longer = new ArrayList<>(keys);
         longer.add(key);
@@ -33,11 +60,23 @@ record ConfigPath(List<String> keys) {
                 && keys.get(1).equals("pipelines");
     }
 
+    /** A list of component ids: in a pipeline, or the extensions to start. */
+    boolean isComponentList() {
+        return keys.equals(List.of("service", "extensions"))
+                || (keys.size() == 4 && keys.subList(0, 2).equals(List.of("service", "pipelines")));
+    }
+
+    boolean isVerbatim() {
+        return !keys.isEmpty() && VERBATIM.contains(keys.getLast());
+    }
+
+    boolean isHeaders() {
+        return !keys.isEmpty() && keys.getLast().equals("headers");
+    }
+
     /** Processors run in the order of their list. */
     boolean isOrdered() {
-        return keys.size() == 4
-                && keys.get(1).equals("pipelines")
-                && keys.getLast().equals("processors");
+        return isComponentList() && keys.getLast().equals("processors");
     }
 
     /** Settings that collectors use and are known not to report. */
@@ -46,7 +85,8 @@ record ConfigPath(List<String> keys) {
         boolean scrapers =
                 keys.size() > 2
                         && keys.getFirst().equals("receivers")
-                        && keys.get(1).split("/", 2)[0].equals("hostmetrics")
+                        && Set.of("hostmetrics", "host_metrics")
+                                .contains(keys.get(1).split("/", 2)[0])
                         && keys.get(2).equals("scrapers");
         boolean switched =
                 last > 1

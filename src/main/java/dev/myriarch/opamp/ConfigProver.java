@@ -29,7 +29,7 @@ final class ConfigProver {
     private static final int LARGEST_OFFER = 32 << 10;
 
     /** Most agents of a fleet share one. */
-    private final Map<ConfigHash, Optional<RunningConfig.Offer>> offers = new ConcurrentHashMap<>();
+    private final Map<ConfigHash, Optional<OfferedConfig>> offers = new ConcurrentHashMap<>();
 
     private final OpampPorts.Inventory inventory;
     private final SecretRedactor redactor;
@@ -143,7 +143,7 @@ final class ConfigProver {
         if (body.isEmpty()) {
             return Optional.empty();
         }
-        Optional<RunningConfig.Offer> offered = read(offer, body.get());
+        Optional<OfferedConfig> offered = read(offer, body.get());
         Optional<Value> atHand =
                 latest.filter(each -> each.hash().equals(report))
                         .flatMap(EffectiveConfigReport::tree);
@@ -154,13 +154,18 @@ final class ConfigProver {
                 .store()
                 .effectiveConfig(report)
                 .map(stored -> new String(stored.body(), StandardCharsets.UTF_8))
-                .map(text -> RunningConfig.compare(offer, offered, report, ConfigText.parse(text)));
+                .map(text ->
+                        OversizedReport.reasonIn(text)
+                                .map(reason -> ConfigProof.unknown(offer, report, reason))
+                                .orElseGet(() ->
+                                        RunningConfig.compare(
+                                                offer, offered, report, ConfigText.parse(text))));
     }
 
-    private Optional<RunningConfig.Offer> read(ConfigHash hash, byte[] body) {
-        Optional<RunningConfig.Offer> offer = offers.getOrDefault(hash, Optional.empty());
+    private Optional<OfferedConfig> read(ConfigHash hash, byte[] body) {
+        Optional<OfferedConfig> offer = offers.getOrDefault(hash, Optional.empty());
         if (offer.isEmpty()) {
-            offer = RunningConfig.Offer.of(new String(body, StandardCharsets.UTF_8), redactor);
+            offer = OfferedConfig.of(new String(body, StandardCharsets.UTF_8), redactor);
             if (offers.size() >= MOST_OFFERS) {
                 offers.clear();
             }

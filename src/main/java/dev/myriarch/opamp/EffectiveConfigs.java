@@ -23,6 +23,9 @@ final class EffectiveConfigs {
     private static final int MAX_CONTENT_TYPE = 128;
     private static final String YAML = "text/yaml";
 
+    /** With {@code reports_raw_config}: the same configuration again, references unresolved. */
+    private static final String RAW_FILE = "raw";
+
     /** Of the limit for a report, so many times may its files take once they are redacted. */
     private static final int GROWTH = 4;
 
@@ -54,9 +57,18 @@ final class EffectiveConfigs {
     Optional<EffectiveConfigReport> read(AgentId agent, EffectiveConfig config, boolean isLarge) {
         Map<String, AgentConfigFile> files = new TreeMap<>(config.getConfigMap().getConfigMapMap());
         files.values().removeIf(file -> file.getBody().isEmpty());
+        if (files.containsKey("")) {
+            files.remove(RAW_FILE);
+        }
         long size = files.values().stream().mapToLong(file -> file.getBody().size()).sum();
-        if (files.isEmpty() || size > maxBytes) {
+        if (files.isEmpty()) {
             return Optional.empty();
+        }
+        if (size > maxBytes) {
+            byte[] notice = OversizedReport.notice(size, maxBytes);
+            return Optional.of(
+                    new EffectiveConfigReport(
+                            ConfigHash.of(notice), () -> notice, YAML, Optional.empty()));
         }
         String type = files.values().iterator().next().getContentType();
         String contentType = type.isEmpty() || type.length() > MAX_CONTENT_TYPE ? YAML : type;

@@ -189,6 +189,7 @@ record KnownAgent(
                         agent.reported().components().map(Reported.Components::reported),
                         agent.reported()
                                 .proof()
+                                .filter(proof -> !proof.isOutdated())
                                 .map(proof ->
                                         new Compared(
                                                 proof.offer(), proof.report(), proof.result())),

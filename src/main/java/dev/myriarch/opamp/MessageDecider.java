@@ -1,8 +1,13 @@
 package dev.myriarch.opamp;
 
+import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.domain.AgentKind;
+import dev.myriarch.domain.ConfigHash;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 
 /** Decides what a message changes. */
 final class MessageDecider {
@@ -23,13 +28,23 @@ final class MessageDecider {
         if (draft.agent().stored()) {
             DescriptionDecider.capabilities(draft);
             report.health().ifPresent(health -> HealthDecider.decide(draft, health));
-            report.effectiveConfig().ifPresent(c -> ConfigDecider.effective(draft, c));
+            report.effectiveConfig().ifPresent(c -> effective(draft, c));
             report.remoteConfig().ifPresent(status -> ConfigDecider.status(draft, status));
             FailedMark.decide(draft);
             report.components().ifPresent(set -> ComponentsDecider.decide(draft, set));
             FieldDecider.decide(draft, report.fields());
         }
         return draft.finish(fullState);
+    }
+
+    private static void effective(DecisionDraft draft, AgentMessage.EffectiveConfigReport report) {
+        Optional<ConfigHash> before = draft.agent().contents().effectiveConfig();
+        ConfigDecider.effective(draft, report);
+        if (!before.equals(draft.agent().contents().effectiveConfig()) && report.tree().isEmpty()) {
+            OversizedReport.reasonIn(new String(report.body().get(), StandardCharsets.UTF_8))
+                    .ifPresent(reason ->
+                            draft.event(AgentEventType.CONFIG_REPORT_TOO_LARGE, reason, Map.of()));
+        }
     }
 
     /**

@@ -5,44 +5,36 @@ import dev.myriarch.agent.ConfigProof.Difference;
 import dev.myriarch.agent.ConfigProof.Result;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.ConfigHash;
-import dev.myriarch.redaction.ConfigText;
-import dev.myriarch.redaction.SecretRedactor;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what a collector reports with what it was offered. It reports in its own words: defaults
- * filled in, references resolved, values spelled anew, the additions of its supervisor. So every
- * value of the offer has to be in the report; what is there besides counts only when it is a
- * pipeline. A value that is not there, or has another shape, proves nothing; another value, or a
- * component or pipeline that is missing, does. Confined to one comparison; the entry is pure.
+ * Compares what a collector reports with what it was offered. The report has defaults filled in,
+ * references resolved, values respelt and the additions of the supervisor. So every value of the
+ * offer has to be in the report; what is there besides counts only when it is a pipeline.
+ *
+ * <p>A difference fails a rollout target, so it has to be certain: a missing component or pipeline,
+ * or a value that is {@link Match#DIFFERENT}. A value that is absent or has another shape proves
+ * nothing. Confined to one comparison; the entry is pure.
  */
 final class RunningConfig {
     private static final int MAX_LISTED = 50;
     private static final int MAX_TEXT = 200;
 
     private final List<Difference> differences = new ArrayList<>();
+    private final List<Difference> unsure = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
+    private final Set<String> masks;
 
-    private RunningConfig() {}
-
-    /**
-     * An offer as reports are compared with it.
-     *
-     * @param hidden as it would be reported and stored, without secrets
-     */
-    record Offer(Value.Mapping tree, Value hidden) {
-        /** Empty when it does not parse. */
-        static Optional<Offer> of(String rendered, SecretRedactor redactor) {
-            return ConfigText.parse(rendered)
-                    .map(tree -> new Offer(tree, redactor.redactTree(unescaped(tree))));
-        }
+    private RunningConfig(Set<String> masks) {
+        this.masks = masks;
     }
 
     /**
@@ -50,68 +42,78 @@ final class RunningConfig {
      */
     static ConfigProof compare(
             ConfigHash offerHash,
-            Optional<Offer> offer,
+            Optional<OfferedConfig> offer,
             ConfigHash reportHash,
             Optional<? extends Value> report) {
-        if (offer.isEmpty()
-                || report.isEmpty()
-                || !(report.get() instanceof Value.Mapping reported)) {
-            return new ConfigProof(Result.UNKNOWN, offerHash, reportHash, List.of(), List.of());
+        if (offer.isEmpty()) {
+            return ConfigProof.unknown(
+                    offerHash,
+                    reportHash,
+                    "the offered configuration is too large or too deeply nested to compare");
         }
-        RunningConfig comparison = new RunningConfig();
+        if (report.isEmpty() || !(report.get() instanceof Value.Mapping reported)) {
+            return ConfigProof.unknown(
+                    offerHash,
+                    reportHash,
+                    "the reported configuration is not one YAML mapping, or is too large to parse");
+        }
+        RunningConfig comparison = new RunningConfig(offer.get().masks());
         comparison.compare(
                 offer.get().tree(), offer.get().hidden(), reported, new ConfigPath(List.of()));
         comparison.addedPipelines(offer.get().tree(), reported);
-        return new ConfigProof(
-                comparison.result(),
-                offerHash,
-                reportHash,
-                comparison.differences.stream().limit(MAX_LISTED).toList(),
-                comparison.leftOut.stream().limit(MAX_LISTED).toList());
+        return comparison.proof(offerHash, reportHash);
     }
 
-    private Result result() {
+    private ConfigProof proof(ConfigHash offer, ConfigHash report) {
+        List<String> absent = leftOut.stream().limit(MAX_LISTED).toList();
         if (!differences.isEmpty()) {
-            return Result.DIFFERS;
+            List<Difference> listed = differences.stream().limit(MAX_LISTED).toList();
+            return new ConfigProof(Result.DIFFERS, offer, report, listed, absent);
         }
-        return leftOut.isEmpty() ? Result.VERIFIED : Result.LEFT_OUT;
-    }
-
-    /** Two dollars are one in the report, and so is what is hashed there. */
-    private static Value unescaped(Value value) {
-        return switch (value) {
-            case Value.Text(String text) -> Value.of(text.replace("$$", "$"));
-            case Value.Sequence(List<Value> elements) ->
-                    new Value.Sequence(elements.stream().map(RunningConfig::unescaped).toList());
-            case Value.Mapping(Map<String, Value> entries) -> {
-                Map<String, Value> all = new LinkedHashMap<>();
-                entries.forEach((key, entry) -> all.put(key, unescaped(entry)));
-                yield new Value.Mapping(all);
-            }
-            case Value.Int _, Value.Decimal _, Value.Bool _, Value.Null _ -> value;
-        };
+        if (unsure.isEmpty()) {
+            Result result = absent.isEmpty() ? Result.VERIFIED : Result.LEFT_OUT;
+            return new ConfigProof(result, offer, report, List.of(), absent);
+        }
+        Difference first = unsure.getFirst();
+        String reason =
+                "the collector may have respelt %s%s: offered \"%s\", reported \"%s\""
+                        .formatted(
+                                first.path(),
+                                unsure.size() > 1
+                                        ? " and %d more".formatted(unsure.size() - 1)
+                                        : "",
+                                first.offered(),
+                                first.reported());
+        return new ConfigProof(
+                Result.UNKNOWN, offer, report, List.of(), absent, reason, ConfigProof.RULES);
     }
 
     private void compare(Value offered, Value hidden, Value reported, ConfigPath path) {
         if (isNothing(offered)) {
             return;
         }
+        if (NamedValues.apply(offered, hidden, reported)) {
+            namedValues(
+                    NamedValues.of(offered),
+                    NamedValues.of(hidden),
+                    NamedValues.of(reported),
+                    path);
+            return;
+        }
         switch (offered) {
             case Value.Mapping(Map<String, Value> entries) -> {
                 if (reported instanceof Value.Mapping(Map<String, Value> others)
-                        && hidden instanceof Value.Mapping(Map<String, Value> masks)) {
-                    entries.forEach((key, entry) -> {
-                        Value mask = masks.getOrDefault(key, entry);
-                        child(entry, mask, others.get(key), path.with(key));
-                    });
+                        && hidden instanceof Value.Mapping(Map<String, Value> shown)) {
+                    entries.forEach(
+                            (key, entry) -> entry(key, entry, shown.get(key), others, path));
                 } else {
                     absent(offered, path);
                 }
             }
             case Value.Sequence(List<Value> elements) -> {
                 if (reported instanceof Value.Sequence(List<Value> others)
-                        && hidden instanceof Value.Sequence(List<Value> masks)) {
-                    list(elements, masks, others, path);
+                        && hidden instanceof Value.Sequence(List<Value> shown)) {
+                    list(elements, shown, others, path);
                 } else {
                     absent(offered, path);
                 }
@@ -121,13 +123,69 @@ final class RunningConfig {
         }
     }
 
+    /**
+     * @param hidden null when the key itself holds a secret
+     */
+    private void entry(
+            String key,
+            Value offered,
+            @Nullable Value hidden,
+            Map<String, Value> reported,
+            ConfigPath parent) {
+        if (hidden == null) {
+            absent(offered, parent);
+            return;
+        }
+        // Collectors read a::b as the key b below a.
+        int split = key.indexOf("::");
+        if (split >= 0 && !reported.containsKey(key)) {
+            String rest = key.substring(split + 2);
+            ConfigPath path = parent.with(key.substring(0, split));
+            if (reported.get(key.substring(0, split))
+                    instanceof Value.Mapping(Map<String, Value> below)) {
+                entry(rest, offered, hidden, below, path);
+            } else {
+                absent(offered, parent.with(key));
+            }
+            return;
+        }
+        String reportedKey =
+                parent.isSection() && !reported.containsKey(key) ? ConfigPath.id(key) : key;
+        child(offered, hidden, reported.get(reportedKey), parent.with(key));
+    }
+
+    /** A collector that lists headers lists all of them. */
+    private void namedValues(
+            Map<String, Value> offered,
+            Map<String, Value> hidden,
+            Map<String, Value> reported,
+            ConfigPath path) {
+        Map<String, Value> anyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        anyCase.putAll(reported);
+        offered.forEach((name, value) -> {
+            Value shown = hidden.get(name);
+            Value other = reported.getOrDefault(name, anyCase.get(name));
+            if (shown == null) {
+                absent(value, path);
+            } else if (other == null
+                    && path.isHeaders()
+                    && !isDefault(value)
+                    && !name.contains("$")
+                    && !SameScalar.text(value).contains("${")) {
+                note(Match.DIFFERENT, path.with(name), SameScalar.text(shown), "");
+            } else {
+                child(value, shown, other, path.with(name));
+            }
+        });
+    }
+
     private void child(Value offered, Value hidden, @Nullable Value reported, ConfigPath path) {
         if (reported != null) {
             compare(offered, hidden, reported, path);
         } else if (path.isSection()) {
             compare(offered, hidden, Value.emptyMapping(), path);
         } else if (path.isComponent() || path.isPipeline()) {
-            differs(path, isNothing(offered) ? "{}" : SameScalar.text(offered), "");
+            note(Match.DIFFERENT, path, isNothing(offered) ? "{}" : SameScalar.text(hidden), "");
         } else if (!isNothing(offered)) {
             absent(offered, path);
         }
@@ -142,18 +200,20 @@ final class RunningConfig {
             }
         } else if (reported instanceof Value.Null && !expanded) {
             absent(offered, path);
-        } else if (!SameScalar.isSame(offered, hidden, reported)) {
-            differs(path, SameScalar.text(hidden), SameScalar.text(reported));
+        } else if (!masks.contains(SameScalar.text(reported))) {
+            Match match = SameScalar.compare(offered, hidden, reported, path);
+            note(match, path, SameScalar.text(hidden), SameScalar.text(reported));
         }
     }
 
-    /** Lists of names may gain entries; other lists are compared place by place. */
+    /** Lists of scalars may gain entries; other lists are compared position by position. */
     private void list(
             List<Value> offered, List<Value> hidden, List<Value> reported, ConfigPath path) {
         if (isNames(offered) && isNames(reported)) {
-            names(offered, hidden, reported, path);
+            names(ScalarLists.pair(offered, hidden, reported, path), hidden, reported, path);
             return;
         }
+        int before = differences.size();
         for (int i = 0; i < offered.size(); i++) {
             if (i >= reported.size()) {
                 absent(offered.get(i), path.with(String.valueOf(i)));
@@ -165,36 +225,26 @@ final class RunningConfig {
                         path.with(String.valueOf(i)));
             }
         }
+        // The collector may have added or merged entries, which shifts the positions.
+        if (offered.size() != reported.size()) {
+            List<Difference> shifted = differences.subList(before, differences.size());
+            unsure.addAll(shifted);
+            shifted.clear();
+        }
     }
 
     private void names(
-            List<Value> offered, List<Value> hidden, List<Value> reported, ConfigPath path) {
-        Set<Integer> taken = new HashSet<>();
-        int before = -1;
-        boolean ordered = true;
-        for (int i = 0; i < offered.size(); i++) {
-            int place = place(offered.get(i), hidden.get(i), reported, taken);
-            if (place < 0) {
-                differs(path, SameScalar.text(hidden.get(i)), join(reported));
-                continue;
-            }
-            taken.add(place);
-            ordered &= place > before;
-            before = place;
+            ScalarLists.Pairing pairing,
+            List<Value> hidden,
+            List<Value> reported,
+            ConfigPath path) {
+        String all = cut(join(reported));
+        pairing.unpaired()
+                .forEach((index, match) ->
+                        note(match, path, SameScalar.text(hidden.get(index)), all));
+        if (!pairing.ordered() && path.isOrdered()) {
+            note(Match.DIFFERENT, path, join(hidden), all);
         }
-        if (!ordered && path.isOrdered()) {
-            differs(path, join(hidden), join(reported));
-        }
-    }
-
-    private static int place(
-            Value offered, Value hidden, List<Value> reported, Set<Integer> taken) {
-        for (int i = 0; i < reported.size(); i++) {
-            if (!taken.contains(i) && SameScalar.isSame(offered, hidden, reported.get(i))) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     private static boolean isNames(List<Value> list) {
@@ -207,20 +257,31 @@ final class RunningConfig {
     }
 
     private void addedPipelines(Value.Mapping offered, Value.Mapping reported) {
-        Set<String> wanted = pipelines(offered);
-        for (String name : pipelines(reported)) {
-            if (!wanted.contains(name)) {
-                differs(new ConfigPath(List.of("service", "pipelines", name)), "", "{…}");
-            }
+        Value service = offered.at("service");
+        Value pipelines = service.at("pipelines");
+        // A reference, or a key with "::", defines pipelines that are not listed here.
+        if (service instanceof Value.Text
+                || pipelines instanceof Value.Text
+                || Stream.of(offered, service, pipelines)
+                        .flatMap(RunningConfig::keys)
+                        .anyMatch(key -> key.contains("::"))) {
+            return;
         }
+        Set<String> wanted = keys(pipelines).map(ConfigPath::id).collect(Collectors.toSet());
+        keys(reported.at("service").at("pipelines"))
+                .filter(name -> !wanted.contains(ConfigPath.id(name)))
+                .forEach(name ->
+                        note(
+                                Match.DIFFERENT,
+                                new ConfigPath(List.of("service", "pipelines", name)),
+                                "",
+                                "{…}"));
     }
 
-    private static Set<String> pipelines(Value.Mapping config) {
-        return config.entries().get("service") instanceof Value.Mapping(Map<String, Value> service)
-                        && service.get("pipelines")
-                                instanceof Value.Mapping(Map<String, Value> pipelines)
-                ? pipelines.keySet()
-                : Set.of();
+    private static Stream<String> keys(Value value) {
+        return value instanceof Value.Mapping(Map<String, Value> entries)
+                ? entries.keySet().stream()
+                : Stream.empty();
     }
 
     /** A value that the report has not, or has in a shape that cannot be compared. */
@@ -230,8 +291,11 @@ final class RunningConfig {
         }
     }
 
-    private void differs(ConfigPath path, String offered, String reported) {
-        differences.add(new Difference(cut(path.text()), cut(offered), cut(reported)));
+    private void note(Match match, ConfigPath path, String offered, String reported) {
+        if (match != Match.SAME) {
+            (match == Match.DIFFERENT ? differences : unsure)
+                    .add(new Difference(cut(path.text()), cut(offered), cut(reported)));
+        }
     }
 
     private static String cut(String text) {

@@ -1,15 +1,39 @@
 package dev.myriarch.opamp;
 
-import dev.myriarch.base.ByteSize;
-import dev.myriarch.base.GoDuration;
 import dev.myriarch.base.GoFloat;
 import dev.myriarch.base.Value;
-import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
-/** Whether two spellings of a value mean the same to a collector, as far as one can see. */
+/**
+ * Whether two spellings of a value mean the same to a collector. Every component decodes and
+ * encodes its own settings, so two texts are {@link Match#DIFFERENT} only where their meaning is
+ * known: quantities, endpoints, keywords, secrets and settings that are reported verbatim.
+ */
 final class SameScalar {
-    private static final String REDACTED = "[REDACTED";
+    private static final Pattern MARKER = Pattern.compile("\\[REDACTED(?::[0-9a-f]++)?]");
+    private static final Pattern PORT = Pattern.compile(":[1-9]\\d{0,4}");
+
+    /** What collectors report in the place of a secret. */
+    static final Set<String> MASKS = Set.of("[REDACTED]", "<secret>");
+
+    /** The keywords of one set exclude each other. */
+    private static final List<Set<String>> KEYWORDS =
+            List.of(
+                    Set.of("true", "false"),
+                    Set.of("debug", "info", "warn", "error", "dpanic", "panic", "fatal"),
+                    Set.of("none", "basic", "normal", "detailed"),
+                    Set.of("none", "gzip", "zstd", "snappy", "lz4"),
+                    Set.of("insert", "update", "upsert", "delete", "hash", "extract", "convert"),
+                    Set.of("ignore", "silent", "propagate"),
+                    Set.of("json", "proto", "console"),
+                    Set.of("beginning", "end"));
+
+    /** Searching one text in another takes quadratic time at worst. */
+    private static final int MAX_SEARCHED = 4096;
 
     private SameScalar() {}
 
@@ -18,20 +42,24 @@ final class SameScalar {
      * @param hidden {@code offered} without secrets
      * @param reported without secrets
      */
-    static boolean isSame(Value offered, Value hidden, Value reported) {
+    static Match compare(Value offered, Value hidden, Value reported, ConfigPath path) {
         String own = text(offered);
+        String shown = text(hidden);
         String other = text(reported);
-        if (own.equals(other) || text(hidden).equals(other)) {
-            return true;
+        if (own.equals(other) || shown.equals(other) || MASKS.contains(other)) {
+            return Match.SAME;
         }
-        if (isRedacted(other)) {
-            return isSameSecret(own, text(hidden), other);
+        References references = References.in(own);
+        if (!references.isEmpty()) {
+            return withReferences(references, shown, other);
         }
-        return isSameNumber(own, other)
-                || isSameDuration(own, other)
-                || isSameSize(own, other)
-                || (isWord(own) && own.equalsIgnoreCase(other))
-                || (own.indexOf('$') >= 0 && expandsTo(own, other));
+        String literal = references.resolved("");
+        if (literal.equals(other)) {
+            return Match.SAME;
+        }
+        return MARKER.matcher(other).find() || MARKER.matcher(shown).find()
+                ? withSecrets(literal, shown, other)
+                : literals(literal, other, path);
     }
 
     /** Text of a scalar; of null the empty text. */
@@ -47,86 +75,105 @@ final class SameScalar {
         };
     }
 
-    private static boolean isRedacted(String text) {
-        return text.startsWith(REDACTED) && text.indexOf(']') == text.length() - 1;
-    }
-
-    /**
-     * A value that the collector redacted matches anything. A value that we redacted is compared by
-     * its hash, unless the offered value has a reference that the collector expands.
-     */
-    private static boolean isSameSecret(String own, String hidden, String other) {
-        boolean hashed = other.indexOf(':') > 0;
-        return !hashed || !isRedacted(hidden) || own.replace("$$", "").contains("${");
-    }
-
-    private static boolean isSameNumber(String own, String other) {
-        // An exception costs more than the whole comparison, and most texts are names.
-        if (!mayBeNumber(own) || !mayBeNumber(other)) {
-            return false;
+    private static Match withReferences(References references, String shown, String other) {
+        if (references.resolved("").isEmpty() || MARKER.matcher(other).matches()) {
+            return Match.SAME;
         }
-        try {
-            return new BigDecimal(own).compareTo(new BigDecimal(other)) == 0;
-        } catch (NumberFormatException noNumber) {
-            return false;
+        if (other.length() > MAX_SEARCHED) {
+            return Match.UNSURE;
         }
+        if (references.canResolveTo(other)
+                || References.in(shown).canResolveTo(other)
+                || Quantities.hasUnitOf(references.resolved("1"), other)) {
+            return Match.SAME;
+        }
+        String end = references.literals().getLast();
+        boolean otherPort =
+                PORT.matcher(end).matches()
+                        && EndpointText.parse(other)
+                                .map(EndpointText::port)
+                                .filter(port -> !port.isEmpty() && !end.equals(":" + port))
+                                .isPresent();
+        return otherPort ? Match.DIFFERENT : Match.UNSURE;
     }
 
-    private static boolean mayBeNumber(String text) {
-        return !text.isEmpty()
-                && text.chars().allMatch(c -> Character.isDigit(c) || "+-.eE".indexOf(c) >= 0);
+    /** Hashes show that two texts differ, which says nothing of a value with several spellings. */
+    private static Match withSecrets(String own, String shown, String other) {
+        String masked = MARKER.matcher(shown).replaceAll("[REDACTED]");
+        if (masked.equals(other)) {
+            return Match.SAME;
+        }
+        if (masked.equals(MARKER.matcher(other).replaceAll("[REDACTED]"))) {
+            return Quantities.isQuantity(own) || isKeyword(own) ? Match.UNSURE : Match.DIFFERENT;
+        }
+        return areOtherEndpoints(shown, other).orElse(false) ? Match.DIFFERENT : Match.UNSURE;
     }
 
-    private static boolean isSameDuration(String own, String other) {
-        Optional<GoDuration> duration = GoDuration.parse(own);
-        return duration.isPresent() && duration.equals(GoDuration.parse(other));
+    private static Match literals(String own, String other, ConfigPath path) {
+        Optional<Match> quantities = Quantities.compare(own, other);
+        if (quantities.isPresent()) {
+            return quantities.get();
+        }
+        String keyword = keyword(own);
+        String otherKeyword = keyword(other);
+        if (KEYWORDS.stream()
+                .anyMatch(set -> set.contains(keyword) && set.contains(otherKeyword))) {
+            return Match.sure(keyword.equals(otherKeyword));
+        }
+        if (path.isComponentList()) {
+            return Match.sure(ConfigPath.id(own).equals(ConfigPath.id(other)));
+        }
+        if ((isWord(own) && own.equalsIgnoreCase(other)) || isSamePath(own, other)) {
+            return Match.SAME;
+        }
+        boolean different =
+                areOtherEndpoints(own, other)
+                        .orElseGet(() -> path.isVerbatim() && !resembles(own, other));
+        return different ? Match.DIFFERENT : Match.UNSURE;
     }
 
-    /** Components print sizes as bytes; some of them count a kilobyte as 1000 bytes. */
-    private static boolean isSameSize(String own, String other) {
-        return ByteSize.parse(own)
-                .filter(size -> String.valueOf(size.bytes()).equals(other))
-                .isPresent();
+    /** Empty unless both are endpoints. */
+    private static Optional<Boolean> areOtherEndpoints(String own, String other) {
+        return EndpointText.parse(own)
+                .flatMap(endpoint -> EndpointText.parse(other).map(endpoint::contradicts));
+    }
+
+    private static String keyword(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        return lower.equals("warning") ? "warn" : lower;
+    }
+
+    private static boolean isKeyword(String text) {
+        return KEYWORDS.stream().anyMatch(set -> set.contains(keyword(text)));
     }
 
     private static boolean isWord(String text) {
-        return !text.isEmpty()
-                && text.chars().allMatch(c -> c == '_' || c == '-' || Character.isLetter(c));
+        return text.chars().allMatch(c -> c == '_' || c == '-' || Character.isLetter(c));
     }
 
-    /** A reference such as <code>${env:PORT:-4317}</code> is any text, two dollars are one. */
-    private static boolean expandsTo(String own, String other) {
-        int from = 0;
-        int at = 0;
-        boolean open = false;
-        while (at <= own.length()) {
-            int start = own.indexOf("${", at);
-            int end = start < 0 ? -1 : own.indexOf('}', start);
-            boolean last = end < 0;
-            String literal = own.substring(at, last ? own.length() : start).replace("$$", "$");
-            int found = open ? find(other, literal, from, last) : startsAt(other, literal, from);
-            if (found < 0) {
-                return false;
-            }
-            from = found + literal.length();
-            if (last) {
-                return from == other.length();
-            }
-            open = true;
-            at = end + 1;
+    /** Components put a slash before a URL path, and remove the slashes that change nothing. */
+    private static boolean isSamePath(String own, String other) {
+        String cleaned = cleanPath(own);
+        String otherCleaned = cleanPath(other);
+        return !cleaned.isEmpty()
+                && (otherCleaned.equals(cleaned) || otherCleaned.equals("/" + cleaned));
+    }
+
+    private static String cleanPath(String path) {
+        return path.replaceAll("/(?:\\.?/)++", "/").replaceAll("^\\./|/$", "");
+    }
+
+    /** Whether one text is part of the other, apart from case and punctuation. */
+    static boolean resembles(String one, String other) {
+        if (one.length() > MAX_SEARCHED || other.length() > MAX_SEARCHED || one.contains("../")) {
+            return true;
         }
-        return true;
+        String letters = lettersAndDigits(one);
+        String otherLetters = lettersAndDigits(other);
+        return letters.contains(otherLetters) || otherLetters.contains(letters);
     }
 
-    private static int find(String text, String literal, int from, boolean atEnd) {
-        if (!atEnd) {
-            return text.indexOf(literal, from);
-        }
-        int start = text.length() - literal.length();
-        return start >= from && text.endsWith(literal) ? start : -1;
-    }
-
-    private static int startsAt(String text, String literal, int from) {
-        return text.startsWith(literal, from) ? from : -1;
+    private static String lettersAndDigits(String text) {
+        return text.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]++", "");
     }
 }

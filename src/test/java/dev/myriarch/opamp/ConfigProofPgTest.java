@@ -138,12 +138,7 @@ class ConfigProofPgTest {
         ConfigHash wanted = offered("001");
         desk.desired = Optional.of(wanted);
         replay("000", "012");
-        long next =
-                Recording.agent("websocket", "012", "012")
-                                .getFirst()
-                                .agentMessage()
-                                .getSequenceNum()
-                        + 1;
+        long next = sequenceAfter("012");
         next =
                 reports(
                         "exporters: {nop: {}}\nreceivers: {nop: {}}\n"
@@ -170,6 +165,43 @@ class ConfigProofPgTest {
         assertThat(desk.eventTypes(SUPERVISOR)).containsOnlyOnce("config_differs");
         reports(new String(desk.rendered.get(wanted), StandardCharsets.UTF_8), next);
         assertThat(shown()).contains(Result.VERIFIED);
+    }
+
+    @Test
+    void anOversizedReportReplacesThePreviousOneAndIsNotCompared() {
+        desk.desired = Optional.of(offered("001"));
+        replay("000", "012");
+        ConfigHash next = offered("014");
+        desire(next);
+        String huge = "a: " + "x".repeat(1 << 20);
+
+        long sequence = reports(huge, reports(huge, sequenceAfter("012")));
+        Desk.answer(
+                conversation,
+                AgentMessages.of(SUPERVISOR, sequence)
+                        .setRemoteConfigStatus(
+                                RemoteConfigStatus.newBuilder()
+                                        .setLastRemoteConfigHash(ByteString.fromHex(next.hex()))
+                                        .setStatus(
+                                                RemoteConfigStatuses.RemoteConfigStatuses_APPLIED))
+                        .build());
+
+        assertThat(shown()).contains(Result.UNKNOWN);
+        ConfigProof proof = desk.agent(SUPERVISOR).reported().proof().orElseThrow();
+        assertThat(desk.store.effectiveConfig(proof.report()).orElseThrow().body())
+                .asString(StandardCharsets.UTF_8)
+                .startsWith("# the reported configuration is too large");
+        assertThat(desk.eventTypes(SUPERVISOR))
+                .containsOnlyOnce("config_report_too_large")
+                .doesNotContain("config_differs");
+
+        reports(new String(desk.rendered.get(next), StandardCharsets.UTF_8), sequence + 1);
+        assertThat(shown()).contains(Result.VERIFIED);
+    }
+
+    private static long sequenceAfter(String name) {
+        return Recording.agent("websocket", name, name).getFirst().agentMessage().getSequenceNum()
+                + 1;
     }
 
     @Test

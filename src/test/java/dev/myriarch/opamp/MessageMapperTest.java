@@ -132,7 +132,15 @@ class MessageMapperTest {
         assertThat(stored.hash()).isEqualTo(ConfigHash.of(stored.body().get()));
         assertThat(report(effective(Map.of("", ""))).effectiveConfig()).isEmpty();
         assertThat(report(effective(Map.of())).effectiveConfig()).isEmpty();
-        assertThat(report(effective(Map.of("", "x".repeat(1001)))).effectiveConfig()).isEmpty();
+    }
+
+    @Test
+    void theRawFileIsIgnoredAndDoesNotCountTowardsTheLimit() {
+        var stored =
+                report(effective(Map.of("", "a: 1\n", "raw", "x".repeat(1001))))
+                        .effectiveConfig()
+                        .orElseThrow();
+        assertThat(new String(stored.body().get(), StandardCharsets.UTF_8)).isEqualTo("a: 1\n");
     }
 
     @Test

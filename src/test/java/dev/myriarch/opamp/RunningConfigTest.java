@@ -22,8 +22,8 @@ class RunningConfigTest {
     private static final ConfigHash REPORT = Fixture.OLD;
     private static final SecretRedactor REDACTOR = TestRedactor.create();
 
-    private static ConfigProof compare(String offer, String report) {
-        Optional<RunningConfig.Offer> offered = RunningConfig.Offer.of(offer, REDACTOR);
+    static ConfigProof compare(String offer, String report) {
+        Optional<OfferedConfig> offered = OfferedConfig.of(offer, REDACTOR);
         SecretRedactor.Redacted reported = REDACTOR.readConfig(report);
         ConfigProof stored =
                 RunningConfig.compare(OFFER, offered, REPORT, ConfigText.parse(reported.text()));
@@ -114,6 +114,30 @@ class RunningConfigTest {
             nullValues = "-",
             value = {
                 // other spellings
+                "1kb | 1000 | VERIFIED",
+                "1kb | 1024 | VERIFIED",
+                "4mib | 4194304 | VERIFIED",
+                "warning | warn | VERIFIED",
+                "ingest/logs | /ingest/logs | VERIFIED",
+                "./data//queue/ | data/queue | VERIFIED",
+                "0.1 | 0.10000000149011612 | VERIFIED",
+                "5 | 5ns | VERIFIED",
+                "hunter2 | <secret> | VERIFIED",
+                "{headers: {b: x, A: y}} | {headers: [{name: a, value: '[REDACTED]'}, {name: b, value: x}]} | VERIFIED",
+                "{headers: [{name: a, value: x}]} | {headers: {a: x}} | VERIFIED",
+                "{password: hunter2} | {password: <secret>} | VERIFIED",
+                "{'a::b': 1} | {a: {b: 1}} | VERIFIED",
+                "0 | 200 | UNKNOWN",
+                "1.5 | 1 | UNKNOWN",
+                "'0750' | 488 | UNKNOWN",
+                "1d | 24h0m0s | UNKNOWN",
+                "utf8 | utf-8 | UNKNOWN",
+                "sum | cumulative | UNKNOWN",
+                "'' | gzip | UNKNOWN",
+                "gateway:4317 | dns:///gateway:4317 | UNKNOWN",
+                "https://a.example | https://a.example:443/v1/logs | UNKNOWN",
+                "[sum] | [cumulative] | UNKNOWN",
+                "[{a: 1}] | [{a: 0}, {a: 1}] | UNKNOWN",
                 "1m30s | 90s | VERIFIED",
                 "1500ms | 1.5s | VERIFIED",
                 "0 | 0s | VERIFIED",
@@ -126,25 +150,41 @@ class RunningConfigTest {
                 "'true' | true | VERIFIED",
                 "localhost:4317 | 'localhost:4317' | VERIFIED",
                 // references
+                "'${env:A:-${env:B:-eu}}' | eu | VERIFIED",
+                "'${file:/etc/${env:X:-site}.txt}-1' | berlin-1 | VERIFIED",
+                "'${env:N:-2000}ms' | 2s | VERIFIED",
+                "'${env:N}MiB' | 2097152 | VERIFIED",
+                "'$${env:A}' | '${env:A}' | VERIFIED",
+                "['${env:A}', b] | [b, a] | VERIFIED",
+                "{value: '$${env:A}'} | {value: other} | DIFFERS",
                 "'${env:ENDPOINT}' | gateway:4317 | VERIFIED",
                 "'${env:ENDPOINT}' | '' | VERIFIED",
                 "'${env:ENDPOINT}' | {a: 1} | VERIFIED",
                 "'${env:ENDPOINT}' | null | VERIFIED",
                 "'${env:HOST:-gw}:${env:PORT}' | gateway:4317 | VERIFIED",
                 "'${env:HOST}:4317' | gateway:4318 | DIFFERS",
-                "'tcp/${env:HOST}' | udp/gateway | DIFFERS",
+                "'tcp/${env:HOST}' | udp/gateway | UNKNOWN",
                 "'a$$b' | a$b | VERIFIED",
-                "'a$$b' | axb | DIFFERS",
+                "'a$$b' | axb | UNKNOWN",
                 // other values
+                "1kb | 2000 | DIFFERS",
+                "512 | 256 | DIFFERS",
+                "detailed | Basic | DIFFERS",
+                "a.example:4317 | b.example:4317 | DIFFERS",
+                "https://a.example/one | https://a.example/two | DIFFERS",
+                "https://a.example | http://a.example | DIFFERS",
+                "{value: prod} | {value: staging} | DIFFERS",
+                "{headers: {a: x}} | {headers: [{name: b, value: x}]} | DIFFERS",
+                "{'a::b': 1} | {a: {b: 2}} | DIFFERS",
                 "10s | 11s | DIFFERS",
-                "10s | 10 | DIFFERS",
+                "10s | 10 | UNKNOWN",
                 "true | false | DIFFERS",
-                "gateway:4317 | Gateway:4317 | DIFFERS",
-                "a b | A B | DIFFERS",
-                "1 | one | DIFFERS",
+                "gateway:4317 | Gateway:4317 | UNKNOWN",
+                "a b | A B | UNKNOWN",
+                "1 | one | UNKNOWN",
                 "[a, b] | [b, a, c] | VERIFIED",
                 "[a, b] | [a] | DIFFERS",
-                "[a, a] | [a] | DIFFERS",
+                "[a, a] | [a] | UNKNOWN",
                 "[1s, 2s] | [1000ms, 2s] | VERIFIED",
                 "[{a: 1}, {a: 2}] | [{a: 1, b: 0}, {a: 2}] | VERIFIED",
                 "[{a: 1}, {a: 2}] | [{a: 2}, {a: 1}] | DIFFERS",
@@ -178,6 +218,7 @@ class RunningConfigTest {
         ConfigProof proof = compare(offer, report);
         assertThat(proof.result()).as("%s", proof).isEqualTo(expected);
         assertThat(proof.differences().isEmpty()).isEqualTo(expected != Result.DIFFERS);
+        assertThat(proof.reason().isEmpty()).isEqualTo(expected != Result.UNKNOWN);
     }
 
     @ParameterizedTest
@@ -197,6 +238,10 @@ class RunningConfigTest {
                         + " | exporters: {otlp: {sending_queue: null}} | VERIFIED",
                 "exporters: {otlp: {sending_queue: {enabled: true, queue_size: 5}}}"
                         + " | exporters: {otlp: {sending_queue: {queue_size: 6}}} | DIFFERS",
+                "service: '${file:s.yaml}' | service: {pipelines: {logs: {}}} | VERIFIED",
+                "service: {pipelines: '${file:p.yaml}'} | service: {pipelines: {logs: {}}} | VERIFIED",
+                "'service::pipelines::logs': {} | service: {pipelines: {logs: {}}} | VERIFIED",
+                "exporters: {otlp/ a: {}} | exporters: {otlp/a: {}} | VERIFIED",
                 "exporters: {otlp: {}} | exporters: {} | DIFFERS",
                 "exporters: {otlp: null} | exporters: {otlp: {a: 1}} | VERIFIED",
                 "processors: {batch: null} | receivers: {} | DIFFERS",
@@ -273,6 +318,19 @@ class RunningConfigTest {
     }
 
     @Test
+    void theReasonNamesTheFirstUncertainValue() {
+        assertThat(compare("a: {b: utf8, c: x}", "a: {b: utf-8, c: y}").reason())
+                .isEqualTo(
+                        "the collector may have respelt a.b and 1 more: offered \"utf8\", reported \"utf-8\"");
+    }
+
+    @Test
+    void aCertainDifferenceOutweighsAnUncertainOne() {
+        assertThat(compare("a: {b: utf8, c: 1}", "a: {b: utf-8, c: 2}").differences())
+                .containsExactly(new Difference("a.c", "1", "2"));
+    }
+
+    @Test
     void whatIsNoYamlIsUnknown() {
         assertThat(compare("a: [", "a: 1").result()).isEqualTo(Result.UNKNOWN);
         assertThat(compare("a: 1", "- a").result()).isEqualTo(Result.UNKNOWN);
@@ -285,8 +343,8 @@ class RunningConfigTest {
         StringBuilder offer = new StringBuilder("exporters:\n  e:\n");
         StringBuilder report = new StringBuilder(offer);
         for (int i = 0; i < 200; i++) {
-            offer.append("    k%d: %s\n".formatted(i, "a".repeat(500)));
-            report.append("    k%d: b\n".formatted(i));
+            offer.append("    k%d: {value: %s}\n".formatted(i, "a".repeat(500)));
+            report.append("    k%d: {value: b}\n".formatted(i));
         }
         ConfigProof proof = compare(offer.toString(), report.toString());
         assertThat(proof.differences()).hasSize(50);

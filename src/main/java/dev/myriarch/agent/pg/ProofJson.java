@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The paths of a comparison as JSON: {@code {differences: [[path, offered, reported]], leftOut}}.
+ * The paths of a comparison as JSON: {@code {differences: [[path, offered, reported]], leftOut,
+ * reason, rules}}.
  */
 final class ProofJson {
     private ProofJson() {}
@@ -31,7 +32,11 @@ final class ProofJson {
                         "differences",
                         new Value.Sequence(differences),
                         "leftOut",
-                        Value.ofTexts(proof.leftOut())));
+                        Value.ofTexts(proof.leftOut()),
+                        "reason",
+                        Value.of(proof.reason()),
+                        "rules",
+                        Value.of(proof.rules())));
     }
 
     static List<ConfigProof.Difference> differences(Value paths) {
