@@ -22,8 +22,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -71,6 +73,7 @@ class HostilePeersScenarioTest {
     }
 
     @Test
+    @Timeout(value = 2, unit = TimeUnit.HOURS) // for many rounds; each has its own limit
     void everyHeartbeatOfGoodAgentsIsAnswered() throws IOException {
         Map<String, String> settings =
                 Map.of(

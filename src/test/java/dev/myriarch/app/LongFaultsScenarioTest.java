@@ -29,9 +29,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults that take their time: {@code scripts/faults} runs them. */
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class LongFaultsScenarioTest {
     @TempDir private Path folder;
 

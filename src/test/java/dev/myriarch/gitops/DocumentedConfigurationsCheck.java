@@ -20,10 +20,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * with one mistake each. That collector says which are right; it is started some hundred times, so
  * this runs only when it is named.
  */
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 final class DocumentedConfigurationsCheck {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final Pattern EXAMPLE = Pattern.compile("(?s)```ya?ml\\n(.*?)```");
