@@ -1,13 +1,20 @@
 package dev.myriarch.testing;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.opentest4j.TestAbortedException;
 
-/** Leaves a test out for a reason that is printed: nothing is skipped silently. */
+/**
+ * Skips a test and prints the reason. With {@code CI=true} the test fails instead, unless the
+ * reason is listed in {@code .ci/allowed-skips}.
+ */
 public final class Skip {
+    private static final Path ALLOWED = Path.of(".ci", "allowed-skips");
+
     private Skip() {}
 
     /**
@@ -16,10 +23,29 @@ public final class Skip {
      * @param reason what is missing, and how to have it
      */
     public static void unless(boolean possible, Class<?> test, String reason) {
-        if (!possible) {
-            System.out.println("SKIPPED " + test.getSimpleName() + ": " + reason);
+        if (possible) {
+            return;
         }
-        Assumptions.assumeTrue(possible, reason);
+        String line = "SKIPPED " + test.getSimpleName() + ": " + reason;
+        System.out.println(line);
+        abort(line, "true".equals(System.getenv("CI")));
+    }
+
+    static void abort(String line, boolean inCi) {
+        if (inCi && !isAllowed(line)) {
+            throw new AssertionError(line + "; CI allows only the skips in " + ALLOWED);
+        }
+        throw new TestAbortedException(line);
+    }
+
+    private static boolean isAllowed(String line) {
+        try {
+            return Files.readAllLines(ALLOWED).stream()
+                    .filter(text -> !text.isBlank() && !text.startsWith("#"))
+                    .anyMatch(line::contains);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Goes on when {@code program} is installed; returns its path. */
