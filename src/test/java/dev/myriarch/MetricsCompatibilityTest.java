@@ -38,14 +38,8 @@ class MetricsCompatibilityTest {
                             },
                             () -> missing.add(name));
         }
-        System.out.printf(
-                "%d of %d documented metrics agree, %d are not there yet: %s%n",
-                documented.size() - different.size() - missing.size(),
-                documented.size(),
-                missing.size(),
-                String.join(", ", missing));
         assertThat(different).isEmpty();
-        assertThat(missing).hasSizeLessThanOrEqualTo(6);
+        assertThat(missing).containsExactly("myriarch_opamp_dropped_total");
     }
 
     private static boolean isSame(List<String> metric, String[] cells) {

@@ -30,14 +30,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that talk to a server, with a server and simulated agents. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServerCommandsScenarioTest {
     private static final String POLICY =
             """
@@ -336,9 +332,7 @@ class ServerCommandsScenarioTest {
         }
     }
 
-    /** The last one, because it leaves rollouts under way. */
     @Test
-    @Order(Integer.MAX_VALUE)
     void anActionDoesNotGuessWhichOfTwoRolloutsIsMeant() {
         String fleet = "windows-hosts";
         Await.until(
@@ -365,6 +359,13 @@ class ServerCommandsScenarioTest {
         assertThat(version.find()).isTrue();
         assertThat(done("rollout", "abort", version.group(1), "--yes").out()).contains("aborted");
         assertThat(done("rollout", "approve", fleet, "--yes").out()).contains(fleet + ": running");
+        // The other tests share the server, so no rollout stays active.
+        Matcher config = Pattern.compile("(\\S+) \\(config").matcher(refused.err());
+        assertThat(config.find()).isTrue();
+        assertThat(
+                        done("wait", "rollout", config.group(1), "--for=completed", "--timeout=5m")
+                                .out())
+                .contains("completed");
     }
 
     @Test

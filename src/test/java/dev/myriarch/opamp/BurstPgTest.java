@@ -10,6 +10,7 @@ import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.testing.AgentMessages;
+import dev.myriarch.testing.Await;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
@@ -18,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -170,21 +171,32 @@ class BurstPgTest {
 
     @Test
     void aReportWaitsInACrowd() {
+        Duration delay =
+                Await.present("a report under load", Duration.ofMinutes(1), this::delayUnderLoad);
+
+        assertThat(delay).isGreaterThanOrEqualTo(Beat.LEAST);
+    }
+
+    /** Empty when the load, which is counted per second, expired during the measurement. */
+    private Optional<Duration> delayUnderLoad() {
         byte[] report = AnsweringDesk.framed(health(Replay.SUPERVISOR, 1));
         Beat beat = together.desk.desk.backlog().beat();
-        // Twice as many, because a second may end among them.
         try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int other = 0; other < 2 * CrowdMeter.CROWD; other++) {
                 Future<Boolean> _ = others.submit(() -> beat.new Member().await());
             }
         }
-        // A wake-up that is left over from earlier work would end the wait.
-        LockSupport.parkNanos(1);
-        long begin = System.nanoTime();
-
-        assertThat(together.connection.beginsBurst(report)).isTrue();
-
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(Beat.LEAST);
+        // A new thread has no unpark permit left from earlier work, which would end the wait.
+        Duration delay =
+                CompletableFuture.supplyAsync(
+                                () -> {
+                                    long begin = System.nanoTime();
+                                    assertThat(together.connection.beginsBurst(report)).isTrue();
+                                    return Duration.ofNanos(System.nanoTime() - begin);
+                                },
+                                Thread::startVirtualThread)
+                        .join();
+        return beat.isCrowded() ? Optional.of(delay) : Optional.empty();
     }
 
     @Test

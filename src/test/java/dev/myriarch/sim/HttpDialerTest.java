@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.myriarch.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
@@ -39,14 +40,16 @@ class HttpDialerTest {
             HttpDialer dialer = new HttpDialer(url, Map.of(), SSLContext.getDefault());
             Wire wire = ((Wire.Attempt.Opened) dialer.dial(new Deaf())).wire();
             wire.send(bytes("status"));
-            asked.await();
+            assertThat(asked.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             wire.send(bytes("good-bye"));
             wire.close();
-            Future<?> closed = threads.submit(() -> dialer.close(PATIENCE));
-            // Long enough for a dialer that does not wait to be closed.
-            Thread.sleep(200);
+            Thread closing = Thread.ofPlatform().start(() -> dialer.close(PATIENCE));
+            Await.until(
+                    "the dialer waits for the response, or has closed without it",
+                    PATIENCE,
+                    () -> closing.getState() == Thread.State.WAITING || !closing.isAlive());
             mayAnswer.countDown();
-            closed.get();
+            assertThat(closing.join(PATIENCE)).isTrue();
             assertThat(heard).containsExactly("status", "good-bye");
         } finally {
             server.stop(0);
@@ -57,7 +60,9 @@ class HttpDialerTest {
         heard.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         asked.countDown();
         try {
-            mayAnswer.await();
+            if (!mayAnswer.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+                throw new IOException("the test did not release the response");
+            }
         } catch (InterruptedException e) {
             throw new IOException(e);
         }

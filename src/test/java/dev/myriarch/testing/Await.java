@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 
 /** Waits for a condition with a deadline, so that no test sleeps. */
 public final class Await {
+    private static final Duration MAX_BACKOFF = Duration.ofMillis(100);
+
     private Await() {}
 
     /** Polls until {@code condition} holds; fails with {@code what} when the time is over. */
@@ -45,16 +47,19 @@ public final class Await {
             Duration limit,
             int pauseMillis,
             Supplier<Optional<T>> supplier) {
-        long deadline = System.nanoTime() + limit.toNanos();
+        long start = System.nanoTime();
         while (true) {
             Optional<T> value = supplier.get();
             if (value.isPresent()) {
                 return value.get();
             }
-            if (System.nanoTime() > deadline) {
+            long elapsed = System.nanoTime() - start;
+            if (elapsed > limit.toNanos()) {
                 throw new AssertionError("not within " + limit.toMillis() + " ms: " + what.get());
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+            // A poll is often a request, so long waits poll less and leave the CPU to the server.
+            long backoff = Math.min(elapsed / 20, MAX_BACKOFF.toNanos());
+            LockSupport.parkNanos(Math.max(TimeUnit.MILLISECONDS.toNanos(pauseMillis), backoff));
         }
     }
 

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,8 +114,14 @@ public final class Vectors {
     }
 
     public static String content(String file) {
-        String directory = System.getProperty("vectors.dir", "");
+        return content(file, System.getProperty("vectors.dir", ""));
+    }
+
+    static String content(String file, String directory) {
         try {
+            if (!directory.isEmpty()) {
+                refuseUnreadFiles(Path.of(directory));
+            }
             if (!directory.isEmpty() && Files.exists(Path.of(directory, file))) {
                 return Files.readString(Path.of(directory, file));
             }
@@ -126,6 +133,17 @@ public final class Vectors {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** No test reads a file that the class path lacks, so its vectors would pass unchecked. */
+    private static void refuseUnreadFiles(Path directory) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{json,jsonl}")) {
+            for (Path file : files) {
+                if (Vectors.class.getResource("/vectors/" + file.getFileName()) == null) {
+                    throw new AssertionError("no test reads " + file);
+                }
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.myriarch.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class VectorsTest {
     private static final Path FILES = Path.of("src/test/resources/vectors");
@@ -30,12 +32,14 @@ final class VectorsTest {
         assertThat(names).allSatisfy(name -> assertThat(tests).contains('"' + name + '"'));
     }
 
-    /** Where vectors.dir is set, files that are only there would not be used. */
     @Test
-    void theFolderThatIsNamedHasNoOtherFiles() throws IOException {
-        String directory = System.getProperty("vectors.dir", FILES.toString());
+    void aNamedDirectoryReplacesFilesAndMayHaveNoOthers(@TempDir Path named) throws IOException {
+        Files.writeString(named.resolve("globs.jsonl"), "{}");
+        assertThat(Vectors.content("globs.jsonl", named.toString())).isEqualTo("{}");
 
-        assertThat(list(Path.of(directory), "json")).isSubsetOf(list(FILES, "json"));
+        Files.writeString(named.resolve("unknown.jsonl"), "{}");
+        assertThatThrownBy(() -> Vectors.content("globs.jsonl", named.toString()))
+                .hasMessage("no test reads " + named.resolve("unknown.jsonl"));
     }
 
     private static List<String> list(Path folder, String ending) throws IOException {
