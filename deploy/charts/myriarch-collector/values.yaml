@@ -20,14 +20,15 @@ attributes:
 #  deployment.environment.name: production
 
 # Unchanged images of the OpenTelemetry project. A digest wins over the tag, which still has to tell the version.
+# Use the same version for both.
 collector:
   repository: ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-contrib
-  tag: 0.149.0
+  tag: 0.161.0
   digest: ""
   binary: otelcol-contrib
 supervisor:
   repository: ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-opampsupervisor
-  tag: 0.149.0
+  tag: 0.161.0
   digest: ""
 imagePullSecrets: []
 

@@ -27,6 +27,10 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- if and .Values.updater.enabled (eq .Values.mode "node") }}
 {{- fail "updater.enabled: only gateways have a volume that is theirs alone; on nodes change collector.tag" }}
 {{- end }}
+{{- /* Matches 0.100 to 0.150 only: the tag of a custom distribution need not be an upstream version. */}}
+{{- if and (semverCompare ">=0.153.0-0" .Values.supervisor.tag) (regexMatch "^v?0\\.1([0-4][0-9]|50)\\." .Values.collector.tag) }}
+{{- fail (printf "collector.tag: supervisor %s cannot start collector %s, which rejects its telemetry settings; raise collector.tag to 0.151.0 or newer, or set supervisor.tag to the collector's version" .Values.supervisor.tag .Values.collector.tag) }}
+{{- end }}
 {{- if .Values.preflight.enabled }}
 {{- include "collector.exists" (list . .Values.token) }}
 {{- if .Values.ca.configMap }}{{ include "collector.exists" (list . .Values.ca) }}{{ end }}
@@ -55,6 +59,7 @@ Refuses a Secret or ConfigMap that lacks its key: pods would wait for it without
 {{ .Values.updater.enabled | ternary (printf "/data/collector/current/%s" .Values.collector.binary) (printf "/programs/%s" .Values.collector.binary) }}
 {{- end }}
 
+{{/* SupervisorFilesTest holds it equal to deploy/templates/supervisor.yaml. */}}
 {{- define "collector.supervisor" -}}
 server:
   endpoint: {{ .Values.endpoint | quote }}
@@ -81,6 +86,12 @@ agent:
   validate_config: true
   {{- if semverCompare ">=0.159.0-0" .Values.supervisor.tag }}
   automatic_config_rollback: true
+  {{- end }}
+  {{- if semverCompare ">=0.157.0-0" .Values.supervisor.tag }}
+  collector_crash_log_snippet_kib: 3
+  {{- end }}
+  {{- if semverCompare ">=0.164.1-0" .Values.supervisor.tag }}
+  stop_grace_period: 30s
   {{- end }}
   description:
     non_identifying_attributes:

@@ -63,7 +63,7 @@ spec:
       {{- else }}
       image: {{ include "collector.image" .Values.supervisor }}
       args: [--config, /etc/collector/config/supervisor.yaml]
-      # On SIGTERM a supervisor says nothing to the server and leaves its collector behind; on SIGINT it ends both.
+      # Every supervisor stops its collector on SIGINT; older ones leave it running on SIGTERM.
       lifecycle:
         preStop: {exec: {command: [/bin/sh, -c, "kill -INT 1; while kill -0 1; do sleep 0.2; done"]}}
       {{- end }}
