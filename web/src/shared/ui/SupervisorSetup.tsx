@@ -12,9 +12,9 @@ export function SupervisorSettings() {
   return (
     <>
       <p>
-        Install the OpAMP supervisor next to the collector and give it this file, replacing{' '}
-        <code>ENROLLMENT_TOKEN</code> with your token. <code>myriarchd dev</code> prints one at
-        startup.
+        Install the OpAMP supervisor next to the collector and give it this file. It reads your
+        enrollment token from <code>MYRIARCH_ENROLLMENT_TOKEN</code>; <code>myriarchd dev</code>{' '}
+        prints one at startup.
       </p>
       <QueryState query={info} what="the server address" skeleton={<Skeleton height={320} />}>
         {(data) => <Snippet text={supervisorConfig(data.opampEndpoint)} label="supervisor.yaml" />}
@@ -24,7 +24,12 @@ export function SupervisorSettings() {
 }
 
 export function SupervisorStart() {
-  return <Snippet text="opampsupervisor --config supervisor.yaml" label="Command" />;
+  return (
+    <Snippet
+      text="MYRIARCH_ENROLLMENT_TOKEN=YOUR_TOKEN opampsupervisor --config supervisor.yaml"
+      label="Command"
+    />
+  );
 }
 
 function Snippet({ text, label }: { text: string; label: string }) {

@@ -112,6 +112,29 @@ class LinuxInstallerServerTest {
                 .anyMatch(line -> line.startsWith("nothing to change: collector " + VERSION));
     }
 
+    @Test
+    void configuresAFallbackOnlyWhenTheOperatorGaveOne(@TempDir Path own) throws IOException {
+        Path settings = Files.createDirectories(installer.root.resolve("etc/myriarch"));
+        Path supervisor = settings.resolve("supervisor.yaml");
+        Files.copy(
+                Path.of("src/test/resources/install/placeholder-fallback.yaml"),
+                settings.resolve("fallback.yaml"));
+        assertThat(installer.install("dash").status()).isZero();
+        assertThat(supervisor).content().doesNotContain("fallback");
+
+        Path fallback = Files.writeString(own.resolve("ours.yaml"), "# ours\n");
+        assertThat(installer.install("dash", "--fallback-config", fallback.toString()).status())
+                .isZero();
+        assertThat(settings.resolve("fallback-base.yaml")).exists();
+        assertThat(supervisor).content().contains("'/etc/myriarch/fallback.yaml']");
+
+        assertThat(installer.install("dash").output())
+                .anyMatch(line -> line.startsWith("nothing to change"));
+        assertThat(settings.resolve("fallback.yaml")).hasContent("# ours");
+        assertThat(installer.install("dash", "--fallback-config", own + "/missing").text())
+                .contains("ERROR [file_unreadable]");
+    }
+
     /** What new hosts get while the one that is installed is rolled out. */
     private String beforeTheRollout() {
         String old = "0.161.0";

@@ -12,6 +12,7 @@ import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.base.Sha256;
 import dev.myriarch.install.LinuxInstaller.Result;
 import dev.myriarch.testing.Skip;
+import dev.myriarch.testing.SupervisorFile;
 import dev.myriarch.updater.disk.RealDisk;
 import dev.myriarch.updater.install.Versions;
 import dev.myriarch.updater.settings.UpdateRules;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +92,36 @@ class WindowsInstallerServerTest {
         assertThat(settings).isNotEmptyDirectory();
         succeeded(installer.run(List.of("-Uninstall", "-Purge")));
         assertThat(installer.root.resolve("ProgramData")).isEmptyDirectory();
+    }
+
+    @Test
+    void rendersTheSupervisorFileLikeTheLinuxInstaller(@TempDir Path own) throws IOException {
+        Path data = installer.root.resolve("ProgramData/Myriarch");
+        Path settings = data.resolve("settings");
+        Path collector = installer.root.resolve("Program Files/Myriarch/collector");
+        Map<String, String> values = new HashMap<>();
+        values.put("ENDPOINT", server.url().replace("https:", "wss:") + "/v1/opamp");
+        values.put("COLLECTOR", collector + "/bin/otelcol-contrib.exe");
+        values.put("HEALTH_CONFIG", settings + "/health.yaml");
+        values.put("FALLBACK_BASE", settings + "/fallback-base.yaml");
+        values.put("SUPERVISOR_STATE", data + "/data/supervisor");
+        values.put("SITE_TYPE", "store");
+        values.put("SITE_ID", "0042");
+        Files.copy(
+                Path.of("src/test/resources/install/placeholder-fallback.yaml"),
+                Files.createDirectories(settings).resolve("fallback.yaml"));
+
+        succeeded(installer.install());
+        assertThat(settings.resolve("supervisor.yaml"))
+                .hasContent(SupervisorFile.render(VERSION, values));
+
+        Path fallback = Files.writeString(own.resolve("ours.yaml"), "# ours\n");
+        succeeded(installer.install("-FallbackConfig", fallback.toString()));
+        values.put("FALLBACK_CONFIG", settings + "/fallback.yaml");
+        assertThat(settings.resolve("supervisor.yaml"))
+                .hasContent(SupervisorFile.render(VERSION, values));
+        assertThat(settings.resolve("fallback-base.yaml")).exists();
+        assertThat(succeeded(installer.install())).contains("nothing to change");
     }
 
     /** PowerShell has a current folder of its own, which .NET does not know. */
