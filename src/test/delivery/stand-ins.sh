@@ -32,7 +32,7 @@ pause_image() {
 
 supervisor_image() {
   like_alpine images/supervisor
-  cp "$peers/opampsupervisor" images/supervisor/usr/local/bin
+  cp "$peers/opampsupervisor-0.164.1" images/supervisor/usr/local/bin/opampsupervisor
   # The published one is static; one that was built beside a C compiler is not.
   ln -s lib images/supervisor/lib64
   echo 'opampsupervisor:x:10001:10001::/:/bin/false' >images/supervisor/etc/passwd
@@ -40,7 +40,7 @@ supervisor_image() {
 }
 
 collector_image() {
-  install -D "$peers/otelcol-0.149.0" images/collector/otelcol-contrib
+  install -D "$peers/otelcol-0.164.0" images/collector/otelcol-contrib
   install -D -m 644 {,images/collector}/etc/ssl/certs/ca-certificates.crt
   image_of images/collector "$1" '{"User":"10001:10001","Entrypoint":["/otelcol-contrib"]}'
 }

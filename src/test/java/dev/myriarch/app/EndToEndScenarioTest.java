@@ -97,11 +97,12 @@ class EndToEndScenarioTest {
         assertThat(running.stop()).isZero();
         running = startServer(port);
         awaitAgent(
-                "fails again after the restart of the server",
+                "still runs the previous configuration after the restart of the server",
                 a ->
                         ApiClient.text(a, "summary.status").equals("online")
                                 && isLater(a, failed, "agent.connection.connectedAt")
-                                && isLater(a, failed, "agent.health.updatedAt"));
+                                && ApiClient.text(a, "summary.health").equals("healthy")
+                                && ApiClient.text(a, "configSync").equals("failed"));
         assertThat(offersOf(hash(failed))).as("a failed hash is not offered again").isEqualTo(1);
 
         files.replace(BASE, "check_intervall: 1234ms", "check_interval: 1234ms");

@@ -215,7 +215,7 @@ class SupervisorScenarioTest {
 
         assertThat(ApiClient.text(agent, "summary.kind")).isEqualTo("unknown");
         assertThat(ApiClient.text(agent, "configSync")).isEqualTo("none");
-        assertThat(ApiClient.text(agent, "summary.version")).isEqualTo("0.149.0");
+        assertThat(ApiClient.text(agent, "summary.version")).isEqualTo("0.164.0");
         assertThat(offers("incapable")).isZero();
     }
 

@@ -50,7 +50,7 @@ final class TelemetryScenarioTest {
         int port = freePort();
         List<String> command =
                 List.of(
-                        peers.orElseThrow().resolve("otelcol-0.149.0").toString(),
+                        peers.orElseThrow().resolve(Supervisor.COLLECTOR).toString(),
                         "--config",
                         collector(port).toString());
         try (ProcessUnderTest collector = ProcessUnderTest.start(command, folder, Map.of());

@@ -46,7 +46,7 @@ class WebhookExecutorScenarioTest {
     void collectorsAreUpdatedInWavesAndGoBackWhenOneFails() throws IOException {
         Path peers = Supervisor.folder().orElse(Path.of("none"));
         Skip.unless(
-                Files.isExecutable(peers.resolve("otelcol-0.149.1")),
+                Files.isExecutable(peers.resolve(Supervisor.NEXT_COLLECTOR)),
                 WebhookExecutorScenarioTest.class,
                 "MYRIARCH_TEST_PEERS names no folder with collectors in two versions; scripts/peers"
                         + " builds them (needs a Go toolchain)");
@@ -55,30 +55,30 @@ class WebhookExecutorScenarioTest {
                 WebhookExecutorScenarioTest.class,
                 "the example of a webhook receiver needs python3");
         startReceiver(peers);
-        declare("0.149.0");
+        declare("0.164.0");
         startServer();
         for (String host : HOSTS) {
             Path own = Files.createDirectories(folder.resolve(host));
             Files.createSymbolicLink(
-                    own.resolve("opampsupervisor"), peers.resolve("opampsupervisor"));
+                    own.resolve(Supervisor.PROGRAM), peers.resolve(Supervisor.PROGRAM));
             Files.createSymbolicLink(
-                    own.resolve("otelcol-0.149.0"), peers.resolve("otelcol-0.149.0"));
+                    own.resolve(Supervisor.COLLECTOR), peers.resolve(Supervisor.COLLECTOR));
             startSupervisor(host);
         }
-        awaitVersions("0.149.0", "0.149.0", "0.149.0");
+        awaitVersions("0.164.0", "0.164.0", "0.164.0");
 
-        declare("0.149.1");
-        awaitVersions("0.149.1", "0.149.1", "0.149.0");
+        declare("0.164.1");
+        awaitVersions("0.164.1", "0.164.1", "0.164.0");
         awaitRollout("rolled_back");
-        awaitVersions("0.149.0", "0.149.0", "0.149.0");
+        awaitVersions("0.164.0", "0.164.0", "0.164.0");
 
         assertThat(receiver.orElseThrow().output())
                 .filteredOn(line -> line.startsWith("update "))
                 .startsWith(
-                        "update alpha 0.149.0 -> 0.149.1",
-                        "update beta 0.149.0 -> 0.149.1",
-                        "update gamma 0.149.0 -> 0.149.1")
-                .contains("update alpha 0.149.1 -> 0.149.0", "update beta 0.149.1 -> 0.149.0");
+                        "update alpha 0.164.0 -> 0.164.1",
+                        "update beta 0.164.0 -> 0.164.1",
+                        "update gamma 0.164.0 -> 0.164.1")
+                .contains("update alpha 0.164.1 -> 0.164.0", "update beta 0.164.1 -> 0.164.0");
     }
 
     /** Its command changes the binary and asks for a restart; gamma cannot be updated. */
@@ -89,7 +89,7 @@ class WebhookExecutorScenarioTest {
                 """
                 #!/bin/sh
                 [ "$1" != gamma ] || exit 1
-                ln -sfn "%s/otelcol-$2" "%s/$1/otelcol-0.149.0"
+                ln -sfn "%s/otelcol-$2" "%s/$1/otelcol-0.164.0"
                 touch "%s/$1/restart"
                 """
                         .formatted(peers, folder, folder));

@@ -59,7 +59,7 @@ final class LostLogsScenarioTest {
         Path program = Skip.unlessInstalled("prometheus", getClass());
         Optional<Path> peers = Supervisor.folder();
         Skip.unless(peers.isPresent(), getClass(), "no real collector; scripts/peers builds one");
-        Path collector = peers.orElseThrow().resolve("otelcol-0.149.0");
+        Path collector = peers.orElseThrow().resolve(Supervisor.COLLECTOR);
         try (client;
                 sender;
                 ProcessUnderTest _ = prometheus(program);

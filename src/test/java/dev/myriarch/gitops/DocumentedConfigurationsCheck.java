@@ -190,6 +190,6 @@ final class DocumentedConfigurationsCheck {
     }
 
     private static String collector() {
-        return Supervisor.folder().orElseThrow().resolve("otelcol-0.149.0").toString();
+        return Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR).toString();
     }
 }

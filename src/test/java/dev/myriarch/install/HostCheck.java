@@ -25,8 +25,8 @@ import java.util.Map;
  */
 final class HostCheck implements AutoCloseable {
     private static final Duration LONG = Duration.ofMinutes(4);
-    private static final String OLD = "0.149.0";
-    private static final String NEW = "0.149.1";
+    private static final String OLD = "0.164.0";
+    private static final String NEW = "0.164.1";
 
     private final Path work;
     private final HttpServer mirror;

@@ -2,6 +2,7 @@ package dev.myriarch.install;
 
 import dev.myriarch.base.Sha256;
 import dev.myriarch.testing.SigningAuthority;
+import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ record HostReleases(Path work, Path peers, SigningAuthority signer) {
         Path supervisor =
                 Files.createDirectories(work.resolve("mirror/cmd/opampsupervisor/v" + version))
                         .resolve("opampsupervisor_%s_linux_amd64".formatted(version));
-        Files.copy(peers.resolve("opampsupervisor"), supervisor);
+        Files.copy(peers.resolve(Supervisor.PROGRAM), supervisor);
         sign(supervisor, "base-binary-release", version);
     }
 

@@ -220,27 +220,33 @@ public final class Supervisor implements AutoCloseable {
 
     /** Starts one with another supervisor file, such as a variant of {@link Setup#yaml}. */
     public static Supervisor start(Setup setup, String file) {
-        Map<String, String> environment = new HashMap<>(setup.host().environment());
-        environment.put("MYRIARCH_ENROLLMENT_TOKEN", setup.token());
-        for (String name : List.of(GRPC_PORT, HTTP_PORT, METRICS_PORT)) {
-            environment.computeIfAbsent(name, _ -> Integer.toString(ListenPorts.next()));
-        }
         try {
-            Path storage = Files.createDirectories(setup.storage());
-            Files.writeString(
-                    setup.folder().resolve("health.yaml"),
-                    SupervisorFile.healthConfig(ListenPorts.next())
-                            + metricsReader(Integer.parseInt(environment.get(METRICS_PORT))));
+            Map<String, String> environment = prepare(setup);
             Path config = Files.writeString(setup.folder().resolve("supervisor.yaml"), file);
             Path program = setup.peers().resolve(setup.host().versions().supervisorFile());
             List<String> command = List.of(program.toString(), "--config", config.toString());
             return new Supervisor(
                     ProcessUnderTest.start(command, setup.folder(), environment),
-                    storage,
+                    setup.storage(),
                     environment);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Creates the files that {@link Setup#yaml} names, and returns the environment for it. */
+    public static Map<String, String> prepare(Setup setup) throws IOException {
+        Map<String, String> environment = new HashMap<>(setup.host().environment());
+        environment.put("MYRIARCH_ENROLLMENT_TOKEN", setup.token());
+        for (String name : List.of(GRPC_PORT, HTTP_PORT, METRICS_PORT)) {
+            environment.computeIfAbsent(name, _ -> Integer.toString(ListenPorts.next()));
+        }
+        Files.createDirectories(setup.storage());
+        Files.writeString(
+                setup.folder().resolve("health.yaml"),
+                SupervisorFile.healthConfig(ListenPorts.next())
+                        + metricsReader(Integer.parseInt(environment.get(METRICS_PORT))));
+        return environment;
     }
 
     /** Moves the collector's default Prometheus reader from port 8888. Continues "service:". */

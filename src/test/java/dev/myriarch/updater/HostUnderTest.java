@@ -1,11 +1,15 @@
 package dev.myriarch.updater;
 
 import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.testing.Supervisor;
+import dev.myriarch.testing.SupervisorFile;
 import java.io.IOException;
-import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +22,7 @@ final class HostUnderTest {
      * @param peers folder with supervisor and collectors
      * @param endpoint ws address of the server
      * @param trustedRoot of whoever signed the packages
-     * @param attributes of the collector, as YAML entries
+     * @param siteId the attribute site.id of the collector
      */
     record Setup(
             Path folder,
@@ -26,7 +30,7 @@ final class HostUnderTest {
             String endpoint,
             String token,
             Path trustedRoot,
-            String attributes) {}
+            String siteId) {}
 
     /**
      * @param prefix a command that starts the updater, such as in another network; may be empty
@@ -34,33 +38,18 @@ final class HostUnderTest {
     static ProcessUnderTest start(Setup setup, List<String> prefix) throws IOException {
         Path folder = Files.createDirectories(setup.folder());
         Path token = Files.writeString(folder.resolve("token"), setup.token());
+        Supervisor.Setup agent =
+                Supervisor.Setup.of(
+                                setup.peers(), URI.create(setup.endpoint()), setup.token(), folder)
+                        .withApplyTimeout(Duration.ofSeconds(2))
+                        .withAttribute("site.id", setup.siteId());
         Path supervisor =
                 Files.writeString(
                         folder.resolve("supervisor.yaml"),
-                        """
-                        server:
-                          endpoint: %1$s
-                          headers: {Authorization: Bearer %2$s}
-                        capabilities:
-                          accepts_remote_config: true
-                          reports_effective_config: true
-                          reports_own_metrics: false
-                          reports_remote_config: true
-                          reports_health: true
-                          reports_heartbeat: true
-                        agent:
-                          executable: %3$s/collector/current/otelcol-contrib
-                          args: ["--set=service.telemetry.metrics.level=none"]
-                          config_apply_timeout: 2s
-                          bootstrap_timeout: 60s
-                          description: {non_identifying_attributes: {%4$s}}
-                        storage: {directory: %3$s/storage}
-                        """
-                                .formatted(
-                                        setup.endpoint(),
-                                        setup.token(),
-                                        folder,
-                                        setup.attributes()));
+                        SupervisorFile.replace(
+                                agent.yaml(),
+                                setup.peers().resolve(Supervisor.COLLECTOR).toString(),
+                                folder + "/collector/current/otelcol-contrib"));
         Path settings =
                 Files.writeString(
                         folder.resolve("updater.yaml"),
@@ -73,8 +62,8 @@ final class HostUnderTest {
                           trustedRootFile: %4$s
                           healthInterval: 1s
                         container:
-                          supervisorCommand: [%5$s/opampsupervisor, "--config=%6$s"]
-                          seedBinary: %5$s/otelcol-0.149.0
+                          supervisorCommand: [%5$s, "--config=%6$s"]
+                          seedBinary: %7$s
                           healthListen: "127.0.0.1:0"
                         """
                                 .formatted(
@@ -82,20 +71,14 @@ final class HostUnderTest {
                                         token,
                                         folder,
                                         setup.trustedRoot(),
-                                        setup.peers(),
-                                        supervisor));
+                                        setup.peers().resolve(Supervisor.PROGRAM),
+                                        supervisor,
+                                        setup.peers().resolve(Supervisor.COLLECTOR)));
         List<String> command = new ArrayList<>(prefix);
         command.addAll(Platform.ownCommand(List.of("container", "--config", settings.toString())));
-        return ProcessUnderTest.start(
-                command,
-                folder,
-                // As in an image, which has no locale.
-                Map.of("LC_ALL", "C", "OTLP_GRPC_PORT", freePort(), "OTLP_HTTP_PORT", freePort()));
-    }
-
-    private static String freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return Integer.toString(socket.getLocalPort());
-        }
+        Map<String, String> environment = new HashMap<>(Supervisor.prepare(agent));
+        // As in an image, which has no locale.
+        environment.put("LC_ALL", "C");
+        return ProcessUnderTest.start(command, folder, environment);
     }
 }

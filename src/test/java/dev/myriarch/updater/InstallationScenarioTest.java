@@ -50,33 +50,33 @@ class InstallationScenarioTest {
     void aVersionFromGitIsInstalledAndOneThatIsNoneIsNot() throws Exception {
         Path peers = Supervisor.folder().orElse(Path.of("none"));
         Skip.unless(
-                Files.isExecutable(peers.resolve("otelcol-0.149.1"))
+                Files.isExecutable(peers.resolve(Supervisor.NEXT_COLLECTOR))
                         && System.getProperty("os.arch").equals("amd64"),
                 InstallationScenarioTest.class,
                 "MYRIARCH_TEST_PEERS names no folder with collectors in two versions; scripts/peers"
                         + " builds them (needs a Go toolchain)");
         SignedReleases releases = new SignedReleases(folder.resolve("mirror"), signer);
-        releases.publish("0.149.1", peers.resolve("otelcol-0.149.1"));
+        releases.publish("0.164.1", peers.resolve(Supervisor.NEXT_COLLECTOR));
         // Everything about it is right, but for the program inside.
-        releases.publish("0.149.2", peers.resolve("otelcol-0.149.1"));
-        declare("0.149.0");
+        releases.publish("0.164.2", peers.resolve(Supervisor.NEXT_COLLECTOR));
+        declare("0.164.0");
         DevServer running = startServer();
         startUpdater(running, peers);
-        awaitVersion(running, "0.149.0");
+        awaitVersion(running, "0.164.0");
 
-        declare("0.149.1");
-        awaitVersion(running, "0.149.1");
+        declare("0.164.1");
+        awaitVersion(running, "0.164.1");
         assertThat(Files.readSymbolicLink(folder.resolve("collector/current")))
-                .isEqualTo(Path.of("versions/0.149.1"));
+                .isEqualTo(Path.of("versions/0.164.1"));
 
-        declare("0.149.2");
+        declare("0.164.2");
         String reason =
                 Await.present(
                         "the updater refuses the package",
                         LONG,
-                        () -> failure(running).filter(text -> text.contains("0.149.2")));
+                        () -> failure(running).filter(text -> text.contains("0.164.2")));
         assertThat(reason).contains("holds a collector that calls itself");
-        awaitVersion(running, "0.149.1");
+        awaitVersion(running, "0.164.1");
 
         ProcessUnderTest process = updater.orElseThrow();
         assertThat(process.terminate(LONG)).isZero();
@@ -149,7 +149,7 @@ class InstallationScenarioTest {
                                         "ws://127.0.0.1:%d/v1/opamp".formatted(running.port()),
                                         running.enrollmentToken(),
                                         folder.resolve("root.json"),
-                                        "site.type: edge"),
+                                        "0042"),
                                 List.of()));
     }
 

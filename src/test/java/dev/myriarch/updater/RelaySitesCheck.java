@@ -39,8 +39,8 @@ final class RelaySitesCheck {
     /** More that start at the same time leave a small machine no time for the server. */
     private static final int AT_ONCE = 5;
 
-    private static final String OLD = "0.149.0";
-    private static final String NEW = "0.149.1";
+    private static final String OLD = "0.164.0";
+    private static final String NEW = "0.164.1";
 
     private final Path work;
     private final Path peers;
@@ -354,7 +354,7 @@ final class RelaySitesCheck {
                                 endpoint(site, server),
                                 server.enrollmentToken(),
                                 work.resolve("root.json"),
-                                "site.type: edge, site.id: site-" + site.number()),
+                                "site-" + site.number()),
                         site.prefix());
         hosts.add(started);
         open.push(started);

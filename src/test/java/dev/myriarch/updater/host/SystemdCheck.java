@@ -45,10 +45,10 @@ final class SystemdCheck {
 
     private static final List<Case> CASES =
             List.of(
-                    new Case("a collector that works", "0.149.1", "succeeded", "0.149.1"),
-                    new Case("one that does not start", "0.149.2", "rolled_back", "0.149.1"),
-                    new Case("one that starts and dies", "0.149.3", "rolled_back", "0.149.1"),
-                    new Case("one that is not what its name says", "0.149.4", "failed", "0.149.1"));
+                    new Case("a collector that works", "0.164.1", "succeeded", "0.164.1"),
+                    new Case("one that does not start", "0.164.2", "rolled_back", "0.164.1"),
+                    new Case("one that starts and dies", "0.164.3", "rolled_back", "0.164.1"),
+                    new Case("one that is not what its name says", "0.164.4", "failed", "0.164.1"));
 
     private SystemdCheck(Path settings, Path packages) throws IOException {
         this.packages = packages;
@@ -122,7 +122,7 @@ final class SystemdCheck {
             Thread.sleep(Duration.ofSeconds(1));
             problem = health.problem();
         }
-        System.out.println("ready: systemd runs the supervisor with v0.149.0");
+        System.out.println("ready: systemd runs the supervisor with v0.164.0");
     }
 
     private boolean run(Case expected) throws IOException {
