@@ -2785,8 +2785,9 @@ components:
           enum: [unknown, verified, left_out, differs]
           description: |
             verified if the report contains every offered value; left_out if nothing differs but the
-            collector unexpectedly omitted values; differs if values or pipelines differ; unknown until
-            compared.
+            collector unexpectedly omitted values; differs if values or pipelines certainly differ; unknown
+            until compared, and when the comparison cannot decide.
+        reason: {type: string, description: Why the comparison could not decide; only with unknown}
         differences: {type: array, items: {$ref: "#/components/schemas/ConfigDifference"}}
         leftOut: {type: array, items: {type: string}, description: Paths in the offered configuration}
     ConfigDifference:

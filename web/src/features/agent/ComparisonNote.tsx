@@ -95,6 +95,7 @@ function proofText({ agent, proof }: AgentDetail, unreported: number): string {
       return `${plural(count, 'value')} ${count === 1 ? 'differs' : 'differ'} from the offer.`;
     }
     case 'unknown':
+      if (proof.reason) return `Not verified: ${proof.reason}. This doesn't fail a rollout.`;
       return remoteConfig.status === 'applied' &&
         remoteConfig.lastHash === assignment.desiredConfigHash
         ? "The server couldn't compare the report with the offer."

@@ -170,9 +170,10 @@ function Compared({
 }) {
   const wide = useMediaQuery(WIDE);
   const tooLarge = left.body.length + right.body.length > MAX_COMPARED_CHARACTERS;
+  const proof = right.source === 'effective' ? agent.proof : undefined;
   const comparison = useMemo(
-    () => (tooLarge ? undefined : compareConfigs(left.body, right.body)),
-    [left, right, tooLarge],
+    () => (tooLarge ? undefined : compareConfigs(left.body, right.body, proof)),
+    [left, right, tooLarge, proof],
   );
   const rows = useMemo(() => {
     if (tooLarge) return [];
@@ -184,6 +185,7 @@ function Compared({
   if (tooLarge || view === 'plain') {
     return (
       <>
+        {tooLarge && proof && <ProofNote agent={agent} comparison={undefined} />}
         {tooLarge && (
           <p className={styles.note}>These configurations are too large to compare here.</p>
         )}

@@ -1,3 +1,4 @@
+import { followProof, type Proof, type ReportNode } from './followProof';
 import { parseYaml, type YamlNode } from './yaml';
 
 /**
@@ -32,14 +33,21 @@ type Counter = {
   missing: string[];
   added: number;
   addedPipelines: string[];
+  /** The server compared these two; for it, a value in another shape is no difference. */
+  proven: boolean;
 };
 
 /**
  * Compares the configuration that was offered with another one value by value. Order of keys, style
  * and spelling of the same value make no difference, as collectors report a configuration in their
- * own words. Undefined when one of them cannot be read.
+ * own words. Undefined when one of them cannot be read. With `proof`, the server's result for these
+ * two, a value differs only if the server found that it does.
  */
-export function compareConfigs(offered: string, other: string): ConfigComparison | undefined {
+export function compareConfigs(
+  offered: string,
+  other: string,
+  proof?: Proof,
+): ConfigComparison | undefined {
   let left: YamlNode;
   let right: YamlNode;
   try {
@@ -48,16 +56,19 @@ export function compareConfigs(offered: string, other: string): ConfigComparison
   } catch {
     return undefined;
   }
+  if (proof) right = followProof(left, right, proof);
   const counter: Counter = {
     same: 0,
     differences: [],
     missing: [],
     added: 0,
     addedPipelines: [],
+    proven: proof !== undefined && proof.result !== 'unknown',
   };
   compare(left, right, [], counter);
+  const { proven: _, ...counts } = counter;
   return {
-    ...counter,
+    ...counts,
     left: writeLines(left, undefined),
     right: writeLines(right, left),
   };
@@ -133,6 +144,11 @@ function shortText(node: YamlNode): string {
   return node.kind === 'map' ? `{${node.entries.map(([key]) => key).join(', ')}}` : '[…]';
 }
 
+/** The offered text where the server accepted another spelling of it. */
+function meaning(node: ReportNode): string {
+  return node.means ?? shortText(node);
+}
+
 function compare(left: YamlNode, right: YamlNode | undefined, path: string[], to: Counter): void {
   if (right === undefined) {
     // An empty value says nothing that the collector would have to repeat.
@@ -145,8 +161,14 @@ function compare(left: YamlNode, right: YamlNode | undefined, path: string[], to
     if (!isEmpty(right)) to.added += leaves(right);
   } else if (left.kind === 'map' && right.kind === 'map') compareMaps(left, right, path, to);
   else if (left.kind === 'list' && right.kind === 'list') compareLists(left, right, path, to);
-  else if (left.kind === 'scalar' && right.kind === 'scalar' && sameScalar(left.text, right.text)) {
+  else if (
+    left.kind === 'scalar' &&
+    right.kind === 'scalar' &&
+    sameScalar(left.text, meaning(right))
+  ) {
     to.same += 1;
+  } else if (left.kind !== right.kind && to.proven) {
+    to.missing.push(path.join('.'));
   } else {
     to.differences.push({
       path: path.join('.'),
@@ -195,7 +217,7 @@ function pairNames(left: ListNode, right: ListNode): number[] {
   const taken = new Set<number>();
   return left.items.map((item) => {
     const place = right.items.findIndex(
-      (other, index) => !taken.has(index) && sameScalar(shortText(item), shortText(other)),
+      (other, index) => !taken.has(index) && sameScalar(shortText(item), meaning(other)),
     );
     if (place >= 0) taken.add(place);
     return place;
@@ -247,7 +269,7 @@ function writeNode(
   node.items.forEach((item, index) => {
     const other =
       others && isNames(node) && isNames(others)
-        ? others.items.find((each) => sameScalar(shortText(each), shortText(item)))
+        ? others.items.find((each) => sameScalar(shortText(each), meaning(item)))
         : others?.items[index];
     writeItem(item, other, compared, inner, emit);
   });
@@ -276,7 +298,9 @@ function writeItem(
 function countsAs(node: YamlNode, reference: YamlNode | undefined): string {
   const own = shortText(node);
   const same =
-    node.kind === 'scalar' && reference?.kind === 'scalar' && sameScalar(reference.text, own);
+    node.kind === 'scalar' &&
+    reference?.kind === 'scalar' &&
+    sameScalar(reference.text, meaning(node));
   return same ? reference.text : own;
 }
 

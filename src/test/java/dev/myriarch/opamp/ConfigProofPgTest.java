@@ -188,6 +188,7 @@ class ConfigProofPgTest {
 
         assertThat(shown()).contains(Result.UNKNOWN);
         ConfigProof proof = desk.agent(SUPERVISOR).reported().proof().orElseThrow();
+        assertThat(proof.reason()).contains("1048579 bytes", "opamp.maxEffectiveConfigBytes");
         assertThat(desk.store.effectiveConfig(proof.report()).orElseThrow().body())
                 .asString(StandardCharsets.UTF_8)
                 .startsWith("# the reported configuration is too large");
@@ -217,6 +218,20 @@ class ConfigProofPgTest {
         Conversation second = desk.websocket();
         Desk.answer(second, Recording.agent("websocket", "123", "123").getFirst().agentMessage());
         assertThat(shown()).contains(ConfigProof.Result.LEFT_OUT);
+    }
+
+    @Test
+    void aDifferenceStoredByAnEarlierReleaseIsComparedAgain() {
+        desk.desired = Optional.of(offered("001"));
+        replay("000", "012");
+        execute(
+                "UPDATE agents SET config_proof = 'differs', config_proof_paths = '{\"differences\": [[\"a\", \"1kb\", \"1000\"]]}'");
+        assertThat(shown()).contains(Result.DIFFERS);
+        desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
+
+        Desk.answer(conversation, AgentMessages.of(SUPERVISOR, sequenceAfter("012")).build());
+
+        assertThat(shown()).contains(Result.VERIFIED);
     }
 
     @Test

@@ -187,10 +187,16 @@ final class AgentBodies {
         return proof(agent)
                 .map(proof ->
                         new ConfigProofDto(
-                                proof.result().text(), differences(proof), proof.leftOut()))
+                                proof.result().text(),
+                                Optional.of(proof.reason()).filter(reason -> !reason.isEmpty()),
+                                differences(proof),
+                                proof.leftOut()))
                 .orElseGet(() ->
                         new ConfigProofDto(
-                                ConfigProof.Result.UNKNOWN.text(), List.of(), List.of()));
+                                ConfigProof.Result.UNKNOWN.text(),
+                                Optional.empty(),
+                                List.of(),
+                                List.of()));
     }
 
     private static List<ConfigDifferenceDto> differences(ConfigProof proof) {

@@ -135,13 +135,11 @@ final class AgentRow {
     }
 
     private static ConfigProof proof(Row row, ConfigHash offer, ConfigHash report) {
-        Value paths = Json.read(row.text("config_proof_paths"));
-        return new ConfigProof(
+        return ProofJson.read(
                 ConfigProof.Result.of(row.text("config_proof")),
                 offer,
                 report,
-                ProofJson.differences(paths),
-                ProofJson.leftOut(paths));
+                Json.read(row.text("config_proof_paths")));
     }
 
     private static Assignment assignment(Row row) {

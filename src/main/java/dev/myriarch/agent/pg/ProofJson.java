@@ -3,6 +3,7 @@ package dev.myriarch.agent.pg;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.GivenRow;
+import dev.myriarch.domain.ConfigHash;
 import java.util.List;
 import java.util.Map;
 
@@ -39,16 +40,24 @@ final class ProofJson {
                         Value.of(proof.rules())));
     }
 
-    static List<ConfigProof.Difference> differences(Value paths) {
+    static ConfigProof read(
+            ConfigProof.Result result, ConfigHash offer, ConfigHash report, Value paths) {
+        return new ConfigProof(
+                result,
+                offer,
+                report,
+                differences(paths),
+                texts(paths.at("leftOut")),
+                paths.at("reason") instanceof Value.Text(String reason) ? reason : "",
+                paths.at("rules") instanceof Value.Int(var rules) ? rules.intValue() : 0);
+    }
+
+    private static List<ConfigProof.Difference> differences(Value paths) {
         return paths.at("differences").elementsOrEmpty().stream()
                 .map(ProofJson::texts)
                 .filter(parts -> parts.size() == 3)
                 .map(parts -> new ConfigProof.Difference(parts.get(0), parts.get(1), parts.get(2)))
                 .toList();
-    }
-
-    static List<String> leftOut(Value paths) {
-        return texts(new Value.Sequence(paths.at("leftOut").elementsOrEmpty()));
     }
 
     private static List<String> texts(Value list) {
