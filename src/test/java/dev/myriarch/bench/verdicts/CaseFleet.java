@@ -1,0 +1,248 @@
+package dev.myriarch.bench.verdicts;
+
+import dev.myriarch.base.Value;
+import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.Await;
+import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.Supervisor;
+import dev.myriarch.testing.TcpProxy;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** The fleet of one case: three real supervisors behind a proxy. Confined to one thread. */
+final class CaseFleet implements AutoCloseable {
+    static final int HOSTS = 3;
+
+    /** What every case starts from. */
+    static final String BASE =
+            """
+            apiVersion: myriarch.dev/v1alpha1
+            kind: Blueprint
+            metadata: {name: base}
+            spec:
+              config:
+                receivers:
+                  otlp: {protocols: {http: {endpoint: "127.0.0.1:${env:OTLP_HTTP_PORT}"}}}
+                processors:
+                  batch: {timeout: 200ms}
+                exporters:
+                  otlp_http: {endpoint: "${env:BACKEND}", headers: {api-key: "${env:API_KEY}"}}
+                service:
+                  pipelines:
+                    logs: {receivers: [otlp], processors: [batch], exporters: [otlp_http]}
+            """;
+
+    private static final int OFFLINE_HOSTS = 7;
+    private static final Duration OFFLINE_GRACE = Duration.ofSeconds(10);
+    private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Set<String> UNDECIDED = Set.of("pending", "running", "rolling_back");
+
+    /** What all cases share. */
+    record Lab(Path peers, Path directory, Path repository, DevServer server, Traffic traffic) {}
+
+    /**
+     * @param status of the rollout
+     * @param changed hosts that were offered the change
+     * @param delivering hosts whose data arrives after the verdict
+     * @param error of the first target that has one
+     */
+    record Result(String status, long changed, long delivering, String error) {}
+
+    private final Lab lab;
+    private final Case change;
+    private final ApiClient api;
+    private final TcpProxy proxy;
+    private final Map<String, Supervisor> hosts = new LinkedHashMap<>();
+
+    CaseFleet(Lab lab, Case change) {
+        this.lab = lab;
+        this.change = change;
+        this.api = lab.server().api();
+        this.proxy = TcpProxy.to(lab.server().port());
+    }
+
+    Result run() throws IOException, InterruptedException {
+        commit(change.name(), "processors: {batch: {timeout: 250ms}}");
+        Await.present("the fleet", LIMIT, () -> api.find("/fleets/" + change.name()));
+        startHosts();
+        String fleet = change.name() + (change.event() == Case.Event.RENAME ? "-new" : "");
+        commit(fleet, change.yaml());
+        if (change.event() == Case.Event.RECONNECT) {
+            Await.until(
+                    "the health wait",
+                    LIMIT,
+                    () ->
+                            targets(fleet).stream()
+                                    .anyMatch(target ->
+                                            ApiClient.text(target, "status").equals("verifying")));
+            proxy.cut();
+        }
+        String status = Await.present("a verdict", LIMIT, () -> verdict(fleet));
+        List<Value> targets = targets(fleet);
+        return new Result(
+                status,
+                targets.stream()
+                        .filter(target -> ApiClient.at(target, "startedAt").isPresent())
+                        .count(),
+                delivering(APPLY_TIMEOUT.multipliedBy(2)),
+                targets.stream()
+                        .filter(target -> ApiClient.text(target, "status").equals("failed"))
+                        .map(target -> ApiClient.text(target, "lastError"))
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    private void startHosts() throws IOException, InterruptedException {
+        int count = HOSTS + (change.event() == Case.Event.OFFLINE ? OFFLINE_HOSTS : 0);
+        for (int number = 1; number <= count; number++) {
+            start(change.name() + "-" + number);
+        }
+        String inSync = "/agents?state=ok&fleet=" + change.name();
+        Await.until(
+                "the first configuration",
+                LIMIT,
+                () -> items(api.get(inSync)).size() == count && deliveringAfter(0) == count);
+        if (count > HOSTS) {
+            for (String host : List.copyOf(hosts.keySet()).subList(HOSTS, count)) {
+                lab.traffic().remove(host);
+                try (Supervisor leaving = Objects.requireNonNull(hosts.remove(host))) {
+                    leaving.stop();
+                }
+            }
+            Thread.sleep(OFFLINE_GRACE.plusSeconds(2));
+        }
+    }
+
+    private void start(String host) throws IOException {
+        Path directory = lab.directory().resolve(host);
+        Path data = Files.createDirectories(directory.resolve("data"));
+        Files.writeString(data.resolve("site.txt"), "north");
+        Supervisor.Setup setup =
+                Supervisor.Setup.of(
+                                lab.peers(),
+                                URI.create("http://127.0.0.1:" + proxy.port()),
+                                lab.server().enrollmentToken(),
+                                directory)
+                        .withHostName(host)
+                        .withAttribute("case", change.name())
+                        .withApplyTimeout(APPLY_TIMEOUT)
+                        .withEnvironment("DATA", data.toString());
+        for (Map.Entry<String, String> variable : lab.traffic().environment().entrySet()) {
+            setup = setup.withEnvironment(variable.getKey(), variable.getValue());
+        }
+        Supervisor supervisor = Supervisor.start(setup);
+        hosts.put(host, supervisor);
+        lab.traffic().add(host, supervisor.otlpHttpPort());
+    }
+
+    /** The server never reads half a file. */
+    private void commit(String fleet, String yaml) throws IOException {
+        boolean isOffline = change.event() == Case.Event.OFFLINE;
+        String percentages =
+                "failureThreshold: {maxFailedPercent: 50}\n  offlineGracePeriod: %ds"
+                        .formatted(OFFLINE_GRACE.toSeconds());
+        String objects =
+                """
+                apiVersion: myriarch.dev/v1alpha1
+                kind: RolloutPolicy
+                metadata: {name: %1$s}
+                spec:
+                  waves: [{name: canary, %3$s}, {name: all, percent: 100}]
+                  healthWait: 15s
+                  joining: waves
+                  %4$s
+                ---
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Fleet
+                metadata: {name: %2$s}
+                spec:
+                  selector: {matchAttributes: {case: %1$s}}
+                  blueprint: %1$s
+                  rollout: {configPolicy: %1$s}
+                ---
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Blueprint
+                metadata: {name: %1$s}
+                spec:
+                  extends: base
+                  config:
+                %5$s\
+                """
+                        .formatted(
+                                change.name(),
+                                fleet,
+                                isOffline ? "percent: 30" : "count: 1",
+                                isOffline ? percentages : "",
+                                yaml.indent(4));
+        Path written = Files.writeString(lab.directory().resolve(change.name() + ".yaml"), objects);
+        Files.move(
+                written,
+                lab.repository().resolve(written.getFileName()),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** The server makes no rollout of a configuration that it knows the collectors to reject. */
+    private Optional<String> verdict(String fleet) {
+        if (items(api.get("/agents?state=config_error&fleet=" + fleet)).size() == HOSTS) {
+            return Optional.of("not offered");
+        }
+        return rollout(fleet)
+                .map(rollout -> ApiClient.text(rollout, "status"))
+                .filter(status -> !UNDECIDED.contains(status));
+    }
+
+    private Optional<Value> rollout(String fleet) {
+        return items(api.get("/rollouts?limit=1&fleet=" + fleet)).stream().findFirst();
+    }
+
+    private List<Value> targets(String fleet) {
+        return rollout(fleet)
+                .map(rollout ->
+                        items(
+                                api.get(
+                                        "/rollouts/%s/targets"
+                                                .formatted(ApiClient.text(rollout, "id")))))
+                .orElse(List.of());
+    }
+
+    /** Hosts that deliver a record which is sent from now on, within the time. */
+    private long delivering(Duration time) throws InterruptedException {
+        long position = lab.traffic().position();
+        Instant deadline = Instant.now().plus(time);
+        while (deliveringAfter(position) < hosts.size() && Instant.now().isBefore(deadline)) {
+            Thread.sleep(250);
+        }
+        return deliveringAfter(position);
+    }
+
+    private long deliveringAfter(long position) {
+        return hosts.keySet().stream()
+                .filter(host -> lab.traffic().hasDeliveredAfter(host, position))
+                .count();
+    }
+
+    private static List<Value> items(Value page) {
+        return ApiClient.at(page, "items").orElseThrow() instanceof Value.Sequence(var items)
+                ? items
+                : List.of();
+    }
+
+    @Override
+    public void close() {
+        hosts.keySet().forEach(lab.traffic()::remove);
+        hosts.values().forEach(Supervisor::close);
+        proxy.close();
+    }
+}
