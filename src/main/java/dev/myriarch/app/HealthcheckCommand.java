@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Asks a running server from outside (server-behaviour: Health check). */
+/** Asks a running server from outside. */
 @Command(
         name = "healthcheck",
         description = "Checks that a running server is ready and its OpAMP endpoint responds.",

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The schema step of the start, by itself (server-behaviour: Start, migrations). */
+/** Migrates the database schema without starting the server. */
 @Command(
         name = "migrate",
         description = "Migrates the database schema to this version of myriarchd.",

@@ -4,9 +4,9 @@ import dev.myriarch.db.DedicatedSessions;
 import java.time.Duration;
 
 /**
- * How the time between the hard loss of a leader and its successor is shared out (server-behaviour:
- * Leader election). The leader gives up before the server can free the lock, and the server frees
- * it early enough for a candidate to take it within the timeout.
+ * How the time between the hard loss of a leader and its successor is shared out. The leader gives
+ * up before the server can free the lock, and the server frees it early enough for a candidate to
+ * take it within the timeout.
  *
  * @param sessionTimeout the whole budget, 10 seconds to 10 minutes
  */
