@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -18,7 +20,9 @@ import org.junit.jupiter.api.Test;
 /** Links of the pages lead somewhere, and decision records are complete and listed. */
 class DocumentationTest {
     /** Two brackets before it end a place in a template. */
-    private static final Pattern LINK = Pattern.compile("(?<!\\])\\]\\(([^)#]+)(#[^)]*)?\\)");
+    private static final Pattern LINK = Pattern.compile("(?<!\\])\\]\\(([^)#]*)(?:#([^)]*))?\\)");
+
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
     private static final Pattern TEST = Pattern.compile("\\[(\\w+)]\\(([^)]+Test\\.java)\\)");
     private static final Pattern RECORD = Pattern.compile("(\\d{4})-[a-z0-9-]+\\.md");
@@ -27,18 +31,37 @@ class DocumentationTest {
             List.of("Status", "Context", "Decision", "Consequences", "Alternatives");
 
     @Test
-    void everyRelativeLinkOfAPageLeadsToAFile() throws IOException {
+    void everyRelativeLinkOfAPageLeadsToAFileAndItsHeading() throws IOException {
         List<String> broken = new ArrayList<>();
         for (Path page : pages()) {
             Matcher link = LINK.matcher(Files.readString(page));
             while (link.find()) {
                 String target = link.group(1);
-                if (!target.contains("://") && !Files.exists(page.resolveSibling(target))) {
-                    broken.add(page + " → " + target);
+                Path file = target.isEmpty() ? page : page.resolveSibling(target);
+                if (!target.contains("://") && !exists(file, Optional.ofNullable(link.group(2)))) {
+                    broken.add(page + " → " + link.group());
                 }
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    private static boolean exists(Path file, Optional<String> anchor) throws IOException {
+        if (anchor.isEmpty() || !Files.exists(file)) {
+            return Files.exists(file);
+        }
+        String prose = Files.readString(file).replaceAll("(?ms)^```.*?^```", "");
+        return HEADING.matcher(prose)
+                .results()
+                .map(heading -> anchor(heading.group(1)))
+                .anyMatch(anchor.get()::equals);
+    }
+
+    /** As GitHub makes it. */
+    private static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                .replace(' ', '-');
     }
 
     /** The names of the tests are the links. */
