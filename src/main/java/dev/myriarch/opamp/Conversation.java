@@ -39,6 +39,9 @@ final class Conversation {
     private final Map<AgentId, Instant> refused = new LinkedHashMap<>();
     private final Map<AgentId, Instant> clones = new LinkedHashMap<>();
 
+    /** Clones that get their new UID in the response to their next message. */
+    private final Map<AgentId, Instant> startingClones = new LinkedHashMap<>();
+
     /** Whom the connection spoke for first, under the name that it goes by now. */
     private Optional<AgentId> speaker = Optional.empty();
 
@@ -176,6 +179,9 @@ final class Conversation {
     }
 
     private Reply open(AgentMessage message) {
+        if (startingClones.remove(message.id()) != null) {
+            return newIdentity(message.id());
+        }
         // Its place was given to the other machine for good, not only for this message.
         if (clones.containsKey(message.id()) && manager.isHeld(message.id())) {
             return newIdentity(message.id());
@@ -189,6 +195,10 @@ final class Conversation {
             }
             case SessionManager.Opening.Clone _ -> {
                 remember(clones, message.id(), clock.instant());
+                if (isStartingSupervisor(message)) {
+                    remember(startingClones, message.id(), clock.instant());
+                    yield new Reply.Answer(Answers.to(message.id()).build());
+                }
                 yield newIdentity(message.id());
             }
             case SessionManager.Opening.Foreign _ -> {
@@ -227,6 +237,18 @@ final class Conversation {
                                 Answers.to(message.id()).build(), "a newer connection took over");
             }
         };
+    }
+
+    /**
+     * A supervisor connects before it has merged its first collector configuration, with the same
+     * bare health report as before a stop. A new UID that arrives then races with that merge, and
+     * the collector can keep the old UID or lose its configuration. The supervisor's next message
+     * follows the start of the collector. A poll is a conversation of its own, so it cannot wait.
+     */
+    private boolean isStartingSupervisor(AgentMessage message) {
+        return peer.transport() == Transport.WEBSOCKET
+                && !issued.containsKey(message.id())
+                && isStop(message);
     }
 
     private static boolean isStop(AgentMessage message) {

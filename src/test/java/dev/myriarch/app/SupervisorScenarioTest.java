@@ -10,10 +10,13 @@ import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
+import dev.myriarch.testing.SupervisorFile;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,11 +172,11 @@ class SupervisorScenarioTest {
     }
 
     @Test
-    void aCopyOnAnotherHostGetsItsOwnIdentity() {
+    void aCopyOnAnotherHostGetsItsOwnIdentity() throws IOException, InterruptedException {
         start(setup("original"));
         Value original = awaitAgent("original", "in sync", SupervisorScenarioTest::settled);
 
-        start(setup("duplicate").withFolder(copyOf("original")));
+        startSlowly(setup("duplicate").withFolder(copyOf("original")));
 
         Value copy = awaitAgent("duplicate", "in sync", SupervisorScenarioTest::settled);
         assertThat(id(copy)).isNotEqualTo(id(original));
@@ -248,6 +251,25 @@ class SupervisorScenarioTest {
         Supervisor supervisor = Supervisor.start(setup);
         started.add(supervisor);
         return supervisor;
+    }
+
+    /**
+     * Stalls a supervisor while it is connected and merges its first collector configuration, as a
+     * loaded host does at random: the last file of the merge is a pipe that stays open for 2 s.
+     */
+    private void startSlowly(Supervisor.Setup setup) throws IOException, InterruptedException {
+        Path pipe = setup.folder().resolve("slow.yaml");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        Path empty = Files.writeString(setup.folder().resolve("empty.yaml"), "");
+        String files = "health.yaml', '$OPAMP_EXTENSION_CONFIG', '" + pipe + "']";
+        started.add(
+                Supervisor.start(
+                        setup, SupervisorFile.replace(setup.yaml(), "health.yaml']", files)));
+        // Opening returns when the supervisor reads. Later merges find a regular file.
+        try (OutputStream _ = Files.newOutputStream(pipe)) {
+            Files.move(empty, pipe, StandardCopyOption.ATOMIC_MOVE);
+            Thread.sleep(Duration.ofSeconds(2));
+        }
     }
 
     /** A folder with the stored identity of a supervisor. */

@@ -19,6 +19,7 @@ import dev.myriarch.opamp.proto.AgentDisconnect;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.AvailableComponents;
 import dev.myriarch.opamp.proto.ComponentDetails;
+import dev.myriarch.opamp.proto.ComponentHealth;
 import dev.myriarch.opamp.proto.ServerErrorResponseType;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.testing.AgentMessages;
@@ -326,6 +327,23 @@ class ConversationPgTest {
         assertThat(desk.agent(given).description().hostName()).isEqualTo("edge-2");
         assertThat(desk.agent(ONE).description().hostName()).isEqualTo("edge-1");
         Desk.answer(first, message(ONE, 1).build());
+    }
+
+    @Test
+    void aCopiedSupervisorGetsItsUidOnlyAfterItHasStartedItsCollector() {
+        Desk.answer(desk.websocket(), described(ONE, 0, "edge-1"));
+        Conversation copy = desk.websocket();
+        AgentToServer starting =
+                described(ONE, 0, "edge-2").toBuilder()
+                        .setHealth(ComponentHealth.getDefaultInstance())
+                        .build();
+
+        assertThat(Desk.answer(copy, starting)).isEqualTo(Answers.to(ONE).build());
+        AgentId given = newUid(Desk.answer(copy, message(ONE, 1).build()));
+
+        Desk.answer(copy, described(given, 2, "edge-2"));
+        assertThat(desk.agent(given).description().hostName()).isEqualTo("edge-2");
+        assertThat(desk.agent(ONE).description().hostName()).isEqualTo("edge-1");
     }
 
     @Test
