@@ -6,13 +6,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The breaks that are accepted for a release, because a later release uses the same name for
- * something else. In the file, each paragraph is a reason in {@code #} lines followed by its
- * breaks.
+ * The differences from a release that are accepted. In the file, each paragraph is a reason in
+ * {@code #} lines, followed by the lines of the comparison that it explains.
  */
 record AcceptedBreaks(List<String> breaks) {
-    static AcceptedBreaks of(Release release) {
-        Path file = release.directory().resolve("accepted-breaks.txt");
+    /** Names that a later release uses for something else. */
+    static AcceptedBreaks ofInterfaces(Release release) {
+        return read(release.directory().resolve("accepted-breaks.txt"));
+    }
+
+    /** Values that a migration converts or moves. */
+    static AcceptedBreaks ofData(Release release) {
+        return read(release.directory().resolve("converted-data.txt"));
+    }
+
+    private static AcceptedBreaks read(Path file) {
         return parse(Files.exists(file) ? Release.read(file) : "");
     }
 
@@ -37,7 +45,7 @@ record AcceptedBreaks(List<String> breaks) {
         problems.removeAll(breaks);
         breaks.stream()
                 .filter(accepted -> !found.contains(accepted))
-                .forEach(unused -> problems.add("remove from accepted-breaks.txt: " + unused));
+                .forEach(unused -> problems.add("accepted, but does not occur: " + unused));
         return problems;
     }
 }

@@ -1,5 +1,7 @@
 package dev.myriarch.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.db.DatabaseUrl;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.TestDatabase;
@@ -14,6 +16,7 @@ import java.util.Map;
 /** Starts the programs of a release or of the current build. */
 record Build(String classPath) {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
+    static final Build CURRENT = new Build(System.getProperty("java.class.path"));
 
     ProcessUnderTest start(Path directory, String mainClass, String... arguments) {
         List<String> command = new ArrayList<>();
@@ -22,6 +25,16 @@ record Build(String classPath) {
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath, mainClass));
         command.addAll(List.of(arguments));
         return ProcessUnderTest.start(command, directory, Map.of());
+    }
+
+    /** Runs a command that must succeed, and returns its standard output. */
+    List<String> run(Path directory, String mainClass, String... arguments) {
+        try (ProcessUnderTest process = start(directory, mainClass, arguments)) {
+            assertThat(process.awaitEnd(TIMEOUT))
+                    .as("%s %s", process.output(), process.errors())
+                    .isZero();
+            return process.output();
+        }
     }
 
     static String dsn(TestDatabase database) {

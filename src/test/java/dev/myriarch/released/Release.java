@@ -27,8 +27,20 @@ record Release(String commit) {
         return directory().resolve("interfaces.tsv");
     }
 
+    Path migrationChecksums() {
+        return directory().resolve("migrations.sha256");
+    }
+
     Snapshot snapshot() {
         return Snapshot.parse(read(snapshotFile()));
+    }
+
+    boolean hasUpdater() {
+        return snapshot().contains("command myriarch-updater");
+    }
+
+    boolean hasRollouts() {
+        return snapshot().contains("api GET /rollouts");
     }
 
     static String read(Path file) {

@@ -2,40 +2,105 @@ package dev.myriarch.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.TextFormat;
+import dev.myriarch.json.Json;
+import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.TestDatabase;
+import dev.myriarch.updater.OfferingServer;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Records the snapshot and the stored data of a release; {@code scripts/record-release} runs it.
  */
-final class ReleaseRecorder {
-    private ReleaseRecorder() {}
-
+record ReleaseRecorder(Release release, Build build, Path work) {
     /** Arguments: the commit, its jar, and an empty working directory. */
-    public static void main(String[] arguments) throws Exception {
+    public static void main(String[] arguments) throws IOException {
         Release release = new Release(arguments[0]);
-        Build build = new Build(Path.of(arguments[1]).toAbsolutePath().toString());
-        Path work = Path.of(arguments[2]).toAbsolutePath();
+        Path jar = Path.of(arguments[1]).toAbsolutePath();
+        Build build = new Build(jar.toString());
+        Path work = Path.of(arguments[2]).toRealPath();
+        ReleaseRecorder recorder = new ReleaseRecorder(release, build, work);
         Files.createDirectories(release.directory());
-        recordSnapshot(release, build, Files.createDirectory(work.resolve("snapshot")));
+        recorder.recordSnapshot();
+        try (FileSystem content = FileSystems.newFileSystem(jar)) {
+            Files.write(release.migrationChecksums(), MigrationChecksums.of(content.getPath("/")));
+        }
+        new ServerRecorder(release, build, work.resolve("server")).record();
+        if (release.hasUpdater()) {
+            recorder.recordUpdater();
+        }
+        recorder.requireNoTraceOfThisMachine();
     }
 
-    private static void recordSnapshot(Release release, Build build, Path work) throws IOException {
-        String extractor = Path.of("target/test-classes").toAbsolutePath().toString();
-        try (TestDatabase database = TestDatabase.createEmpty();
-                ProcessUnderTest process =
-                        new Build(build.classPath() + File.pathSeparator + extractor)
-                                .start(
-                                        work,
-                                        SnapshotExtractor.class.getName(),
-                                        work.toString(),
-                                        Build.dsn(database),
-                                        release.snapshotFile().toAbsolutePath().toString())) {
-            assertThat(process.awaitEnd(Build.TIMEOUT)).as("%s", process.errors()).isZero();
+    private void recordSnapshot() throws IOException {
+        Path directory = Files.createDirectory(work.resolve("snapshot"));
+        Path extractor = Path.of("target/test-classes").toAbsolutePath();
+        try (TestDatabase database = TestDatabase.createEmpty()) {
+            new Build(build.classPath() + File.pathSeparator + extractor)
+                    .run(
+                            directory,
+                            SnapshotExtractor.class.getName(),
+                            directory.toString(),
+                            Build.dsn(database),
+                            release.snapshotFile().toAbsolutePath().toString());
+        }
+    }
+
+    /** One update succeeds and one fails; then the updater restarts and reports its state. */
+    private void recordUpdater() throws IOException {
+        UpdaterHost host = new UpdaterHost(build, Files.createDirectory(work.resolve("updater")));
+        Path recording = UpdaterHost.recordingOf(release);
+        try (OfferingServer server = new OfferingServer(host.directory());
+                ProcessUnderTest updater = host.start(server)) {
+            AgentToServer _ = UpdaterHost.firstMessage(server);
+            String version = UpdaterHost.INSTALLED_VERSION;
+            assertThat(server.offer(version, host.archive(version)).getStatus())
+                    .as("%s", updater.errors())
+                    .isEqualTo("succeeded");
+            assertThat(server.offer("1.2.0", host.archive("1.3.0")).getStatus())
+                    .isEqualTo("failed");
+            assertThat(updater.terminate(Build.TIMEOUT)).isZero();
+        }
+        host.saveTo(recording);
+        Files.writeString(
+                recording.resolve(UpdaterHost.STATUS), Json.write(host.installed()) + "\n");
+        try (OfferingServer server = new OfferingServer(host.directory());
+                ProcessUnderTest _ = host.start(server)) {
+            Files.writeString(
+                    recording.resolve(UpdaterHost.FIRST_MESSAGE),
+                    TextFormat.printer().printToString(UpdaterHost.storedParts(server)));
+        }
+    }
+
+    private void requireNoTraceOfThisMachine() throws IOException {
+        List<String> traces =
+                List.of(
+                        work.toString(),
+                        Path.of("").toAbsolutePath().toString(),
+                        InetAddress.getLocalHost().getHostName());
+        try (Stream<Path> files = Files.walk(release.directory())) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+                // A loopback address says nothing about this machine.
+                assertThat(traces)
+                        .as("paths and host names in %s", file)
+                        .filteredOn(trace -> !trace.equals("localhost"))
+                        .noneMatch(trace ->
+                                Pattern.compile("(?<![\\w-])" + Pattern.quote(trace) + "(?![\\w-])")
+                                        .matcher(content)
+                                        .find());
+            }
         }
     }
 }

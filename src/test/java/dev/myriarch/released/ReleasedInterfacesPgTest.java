@@ -26,7 +26,7 @@ class ReleasedInterfacesPgTest {
     @MethodSource("dev.myriarch.released.Release#all")
     void keepsEveryInterfaceOfTheRelease(Release release) {
         List<String> problems =
-                AcceptedBreaks.of(release)
+                AcceptedBreaks.ofInterfaces(release)
                         .problems(SnapshotComparison.breaks(release.snapshot(), current));
         if (!problems.isEmpty()) {
             fail(

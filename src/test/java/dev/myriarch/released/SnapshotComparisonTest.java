@@ -144,7 +144,7 @@ class SnapshotComparisonTest {
     void acceptedBreakMustOccurAndHaveAReason() {
         AcceptedBreaks accepted = AcceptedBreaks.parse("# Reason.\na: is gone\nb: is gone\n");
         assertThat(accepted.problems(List.of("a: is gone", "c: is gone")))
-                .containsExactly("c: is gone", "remove from accepted-breaks.txt: b: is gone");
+                .containsExactly("c: is gone", "accepted, but does not occur: b: is gone");
         assertThatThrownBy(() -> AcceptedBreaks.parse("# Reason.\n\na: is gone\n"))
                 .hasMessage("no reason is given for: a: is gone");
     }

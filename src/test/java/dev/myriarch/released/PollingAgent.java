@@ -1,0 +1,126 @@
+package dev.myriarch.released;
+
+import static dev.myriarch.testing.AgentMessages.attribute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.TextFormat;
+import dev.myriarch.base.UuidV7;
+import dev.myriarch.domain.AgentId;
+import dev.myriarch.opamp.proto.AgentConfigFile;
+import dev.myriarch.opamp.proto.AgentRemoteConfig;
+import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.opamp.proto.RemoteConfigStatuses;
+import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.testing.AgentMessages;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A fake of a supervisor with a healthy collector, over OpAMP's HTTP transport. Its whole state is
+ * the message that it sends, so that a recording can store it beside the database. Not thread-safe.
+ */
+final class PollingAgent {
+    /** Reports status, health and both configurations, and accepts remote configuration. */
+    private static final long CAPABILITIES = 0x1 | 0x2 | 0x4 | 0x800 | 0x1000;
+
+    private final AgentToServer.Builder state;
+
+    private PollingAgent(AgentToServer.Builder state) {
+        this.state = state;
+    }
+
+    static PollingAgent create(String hostName, String siteType, Instant now) {
+        AgentToServer.Builder state =
+                AgentMessages.of(new AgentId(UuidV7.create(now)), 0, CAPABILITIES);
+        state.getAgentDescriptionBuilder()
+                .addIdentifyingAttributes(attribute("service.name", "otelcol-contrib"))
+                .addIdentifyingAttributes(attribute("service.version", "0.149.0"))
+                .addNonIdentifyingAttributes(attribute("host.name", hostName))
+                .addNonIdentifyingAttributes(attribute("host.arch", "amd64"))
+                .addNonIdentifyingAttributes(attribute("os.type", "linux"))
+                .addNonIdentifyingAttributes(attribute("site.type", siteType))
+                .addNonIdentifyingAttributes(attribute("site.name", "Zürich: \"Süd\""));
+        PollingAgent agent = new PollingAgent(state);
+        agent.startCollector(now);
+        return agent;
+    }
+
+    /** The inverse of {@link #text()}. */
+    static PollingAgent parse(String text) throws IOException {
+        return new PollingAgent(TextFormat.parse(text, AgentToServer.class).toBuilder());
+    }
+
+    String text() {
+        return TextFormat.printer().printToString(state);
+    }
+
+    AgentId id() {
+        return AgentId.ofBytes(state.getInstanceUid().toByteArray()).orElseThrow();
+    }
+
+    /** Another agent with the same attributes and no configuration. */
+    PollingAgent twin(Instant now) {
+        AgentToServer.Builder twin = create("", "", now).state;
+        return new PollingAgent(twin.setAgentDescription(state.getAgentDescription()));
+    }
+
+    /** The configuration that it runs; empty before the first. */
+    String config() {
+        return state.getEffectiveConfig().getConfigMap().getConfigMapMap().values().stream()
+                .map(AgentConfigFile::getBody)
+                .map(body -> body.toStringUtf8())
+                .collect(Collectors.joining());
+    }
+
+    /** Reports its state, and returns the configuration that the server offers. */
+    Optional<AgentRemoteConfig> report(ServerProcess server, String token) {
+        HttpResponse<byte[]> response =
+                server.send(
+                        "/v1/opamp",
+                        token,
+                        HttpRequest.newBuilder()
+                                .header("Content-Type", "application/x-protobuf")
+                                .POST(
+                                        HttpRequest.BodyPublishers.ofByteArray(
+                                                state.build().toByteArray())));
+        if (response.statusCode() == 429) {
+            return Optional.empty();
+        }
+        assertThat(response.statusCode()).as("the response to agent %s", id()).isEqualTo(200);
+        state.setSequenceNum(state.getSequenceNum() + 1);
+        try {
+            ServerToAgent message = ServerToAgent.parser().parseFrom(response.body());
+            return Optional.of(message.getRemoteConfig()).filter(_ -> message.hasRemoteConfig());
+        } catch (IOException e) {
+            throw new AssertionError("the response is no OpAMP message", e);
+        }
+    }
+
+    /** Reports its state and applies what the server offers; returns whether there was an offer. */
+    boolean poll(ServerProcess server, String token) {
+        Optional<AgentRemoteConfig> offer = report(server, token);
+        if (offer.isPresent()) {
+            state.getRemoteConfigStatusBuilder()
+                    .setLastRemoteConfigHash(offer.get().getConfigHash())
+                    .setStatus(RemoteConfigStatuses.RemoteConfigStatuses_APPLIED);
+            state.getEffectiveConfigBuilder().setConfigMap(offer.get().getConfig());
+            startCollector(server.now());
+            Optional<AgentRemoteConfig> _ = report(server, token);
+        }
+        return offer.isPresent();
+    }
+
+    private void startCollector(Instant now) {
+        long nanos = Duration.between(Instant.EPOCH, now).toNanos();
+        state.getHealthBuilder()
+                .setHealthy(true)
+                .setStatus("StatusOK")
+                .setStartTimeUnixNano(nanos)
+                .setStatusTimeUnixNano(nanos);
+    }
+}

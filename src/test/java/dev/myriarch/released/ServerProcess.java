@@ -1,0 +1,150 @@
+package dev.myriarch.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.base.Value;
+import dev.myriarch.cluster.pg.DatabaseClock;
+import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.Await;
+import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.testing.TestDatabase;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** {@code myriarchd serve} of one build, in a directory with {@link ServerFiles}. */
+final class ServerProcess implements AutoCloseable {
+    static final String MAIN = "dev.myriarch.app.Myriarchd";
+    static final String OBJECTS = "repository/objects.yaml";
+
+    /** Keeps polling agents below the server's message rate limit. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final ProcessUnderTest process;
+    private final Path directory;
+    private final InstantSource clock;
+
+    private ServerProcess(ProcessUnderTest process, Path directory, InstantSource clock) {
+        this.process = process;
+        this.directory = directory;
+        this.clock = clock;
+    }
+
+    /** Does not wait; {@link #awaitReady()} does. */
+    static ServerProcess start(Build build, Path directory, TestDatabase database) {
+        InstantSource clock = new DatabaseClock(database.database());
+        return new ServerProcess(
+                build.start(directory, MAIN, "serve", "--config", ServerFiles.SETTINGS),
+                directory,
+                clock);
+    }
+
+    void awaitReady() {
+        await("the server is ready", () -> get("/readyz").statusCode() == 200);
+    }
+
+    /** The time of the database, which is the server's. */
+    Instant now() {
+        return clock.instant();
+    }
+
+    ApiClient api() {
+        return api(ServerFiles.ADMIN_TOKEN);
+    }
+
+    ApiClient api(String token) {
+        return new ApiClient(url(), token);
+    }
+
+    HttpResponse<byte[]> get(String path) {
+        return send(path, ServerFiles.ADMIN_TOKEN, HttpRequest.newBuilder());
+    }
+
+    HttpResponse<byte[]> send(String path, String token, HttpRequest.Builder request) {
+        request.uri(url().resolve(path))
+                .timeout(Build.TIMEOUT)
+                .header("Authorization", "Bearer " + token);
+        try {
+            return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        } catch (IOException e) {
+            throw new AssertionError("no response to " + path + "; log: " + process.errors(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted", e);
+        }
+    }
+
+    /** Replaces the objects in the repository, and waits until the server has applied them. */
+    void commit(String objects) throws IOException {
+        long before = appliedSyncs();
+        Path next = Files.writeString(directory.resolve("next"), objects);
+        Files.move(next, directory.resolve(OBJECTS), StandardCopyOption.ATOMIC_MOVE);
+        await("the revision is applied", () -> appliedSyncs() > before);
+    }
+
+    long appliedSyncs() {
+        return items("/gitops/syncs").stream()
+                .filter(sync -> ApiClient.text(sync, "result").equals("applied"))
+                .count();
+    }
+
+    List<Value> items(String path) {
+        return api().get(path).at("items").elementsOrEmpty();
+    }
+
+    /** Lets the agents poll until the newest rollout of the fleet has this status. */
+    Value awaitRollout(String fleet, String status, Iterable<PollingAgent> agents, String token) {
+        String newest = "/rollouts?limit=1&fleet=" + fleet;
+        await(
+                "the rollout of %s is %s".formatted(fleet, status),
+                () -> {
+                    agents.forEach(agent -> agent.poll(this, token));
+                    return ApiClient.text(api().get(newest), "items.0.status").equals(status);
+                });
+        return items(newest).getFirst();
+    }
+
+    void approve(Value rollout, int wave) {
+        String path = "/rollouts/%s/actions/approve".formatted(ApiClient.text(rollout, "id"));
+        assertThat(api().post(path, "{\"wave\": %d}".formatted(wave))).isEqualTo(200);
+    }
+
+    void await(String what, BooleanSupplier condition) {
+        Await.patiently(
+                () -> what + "; log: " + process.errors(),
+                Build.TIMEOUT,
+                () -> {
+                    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                    return condition.getAsBoolean();
+                });
+    }
+
+    /** Stops the server, which must have logged no error. */
+    void stop() {
+        process.signal("TERM");
+        assertThat(process.awaitEnd(Build.TIMEOUT)).as("%s", process.errors()).isZero();
+        assertThat(process.errors()).filteredOn(line -> line.contains("ERROR")).isEmpty();
+    }
+
+    private URI url() {
+        return URI.create("http://" + process.awaitLine("listening on: ", Build.TIMEOUT));
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+        process.close();
+    }
+}

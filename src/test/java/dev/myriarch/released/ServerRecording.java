@@ -1,0 +1,108 @@
+package dev.myriarch.released;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The files that {@link ServerRecorder} writes for a release. */
+record ServerRecording(Path directory) {
+    /** The fleet whose rollout has finished, in a release that has rollouts. */
+    static final String STORES = "stores";
+
+    /** The fleet whose rollout is in its second wave; the third needs an approval. */
+    static final String GATEWAYS = "gateways";
+
+    static final int WAVE_WITH_APPROVAL = 2;
+
+    static final String DUMPED_AT = "dumpedAt";
+    static final String ENROLLMENT_TOKEN = "enrollmentToken";
+    static final String OPERATOR_TOKEN = "operatorToken";
+    static final String REVOKED_TOKEN = "revokedToken";
+
+    static ServerRecording of(Release release) {
+        return new ServerRecording(release.directory().resolve("server"));
+    }
+
+    Path dump() {
+        return directory.resolve("database.sql");
+    }
+
+    Path settings() {
+        return directory.resolve(ServerFiles.SETTINGS);
+    }
+
+    Path objects() {
+        return directory.resolve("objects.yaml");
+    }
+
+    Path auditExport() {
+        return directory.resolve("audit.ndjson");
+    }
+
+    Path evidence() {
+        return directory.resolve("evidence.json");
+    }
+
+    Path publicKey() {
+        return directory.resolve("test-public-key.pem");
+    }
+
+    /** The state of an agent at the time of the dump. */
+    Path agent(String hostName) {
+        return directory.resolve("agents").resolve(hostName + ".txtpb");
+    }
+
+    /** What the release offered an agent after all rollouts had finished. */
+    Path finalConfig(String hostName) {
+        return directory.resolve("final-configs").resolve(hostName + ".yaml");
+    }
+
+    /** The agents by host name. */
+    SortedMap<String, PollingAgent> agents() throws IOException {
+        SortedMap<String, PollingAgent> agents = new TreeMap<>();
+        try (Stream<Path> files = Files.list(directory.resolve("agents"))) {
+            for (Path file : files.toList()) {
+                agents.put(
+                        file.getFileName().toString().replace(".txtpb", ""),
+                        PollingAgent.parse(Files.readString(file)));
+            }
+        }
+        return agents;
+    }
+
+    Instant dumpedAt() throws IOException {
+        return Instant.parse(value(DUMPED_AT).orElseThrow());
+    }
+
+    Optional<String> value(String key) throws IOException {
+        Properties values = new Properties();
+        values.load(new StringReader(Files.readString(valuesFile())));
+        return Optional.ofNullable(values.getProperty(key));
+    }
+
+    void writeValues(Map<String, String> values) throws IOException {
+        Files.writeString(
+                valuesFile(),
+                new TreeMap<>(values)
+                        .entrySet().stream()
+                                .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n")
+                                .collect(
+                                        Collectors.joining(
+                                                "",
+                                                "# Test tokens, valid only for database.sql.\n",
+                                                "")));
+    }
+
+    private Path valuesFile() {
+        return directory.resolve("test-tokens.properties");
+    }
+}
