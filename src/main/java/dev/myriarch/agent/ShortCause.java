@@ -1,5 +1,6 @@
 package dev.myriarch.agent;
 
+import dev.myriarch.base.Ellipsis;
 import dev.myriarch.base.Value;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The useful part of what collectors say when something is wrong. They begin with every step that
- * led there, and end with what follows from it; hosts with the same mistake get the same text, so
- * that they can be counted together.
+ * The collector's own error in one line, from a health report, a {@link CrashLog} or the output of
+ * {@code validate_config}. The supervisor's wrapping and whatever differs between hosts are
+ * removed, so that hosts with the same fault get the same text and are counted together.
  */
 public final class ShortCause {
     /** Of a collector that starts and says nothing else; what it said before explains more. */
@@ -19,16 +20,21 @@ public final class ShortCause {
 
     private static final String STARTS = "StatusStarting";
 
-    private static final int MAX_LENGTH = 160;
+    private static final int MAX_LENGTH = 240;
     private static final int DEEPEST = 8;
 
-    /** More than any message needs; the rest of it says nothing new. */
+    /** Of a longer error, the start and the end are read. */
     private static final int MAX_READ = 4_000;
 
     /** What stands before the mistake, in the words of the collector and its supervisor. */
     private static final List<String> PREFIXES =
             List.of(
                     "error: ",
+                    "configuration validation failed: ",
+                    "config validation failed: exit status 1, output: ",
+                    "cannot resolve the configuration: ",
+                    "failed to build extensions: ",
+                    "failed to start extensions: ",
                     "not retryable error: ",
                     "permanent error: ",
                     "failed to get config: ",
@@ -48,6 +54,32 @@ public final class ShortCause {
                     Pattern.compile("[:;,.]? ?Will restart in a bit\\.{3}$"),
                     Pattern.compile(" ?\\(valid values: \\[[^\\]]*+\\]?\\)?"));
 
+    private record Rewrite(Pattern pattern, String replacement) {
+        Rewrite(String pattern, String replacement) {
+            this(Pattern.compile(pattern), replacement);
+        }
+    }
+
+    private static final List<Rewrite> REWRITES =
+            List.of(
+                    new Rewrite(" ?decoding failed due to the following error\\(s\\):", ""),
+                    new Rewrite(
+                            "'(\\w{1,20})' error reading configuration for \"([^\"]{1,100})\":",
+                            "$1::$2:"),
+                    // The host's own address, unless it is the fault.
+                    new Rewrite(
+                            "\\b(listen (?:tcp|udp)[46]? )(?!0\\.0\\.0\\.0:|127\\.0\\.0\\.1:|\\[::1?]:)\\S{1,60}(:\\d{1,5}: bind: (?!cannot assign|The requested address))",
+                            "$1$2"),
+                    new Rewrite("\\b((?:read|write) (?:tcp|udp)[46]? )\\S{1,60}->", "$1"),
+                    // A component in several pipelines fails in whichever is built first.
+                    new Rewrite(
+                            "(failed to create \"[^\"]{1,100}\" processor), in pipeline \"[^\"]{1,100}\"",
+                            "$1"),
+                    new Rewrite("validate-config-\\d{1,20}\\.yaml", "validate-config.yaml"),
+                    new Rewrite("\\[REDACTED:[0-9a-f]{8}]", "[REDACTED]"));
+
+    private static final Pattern EMPTY_SETTING = Pattern.compile(FailureAdvice.EMPTY_SETTING);
+
     /** gRPC's wrapping. Its status code is all there is when the description is empty. */
     private static final Pattern GRPC_STATUS =
             Pattern.compile("rpc error: code = (\\w++) desc =( ?)");
@@ -66,18 +98,45 @@ public final class ShortCause {
      * Of the message with which a configuration failed, or of any other; empty for an empty one.
      */
     public static String of(String message) {
-        String start = message.substring(0, Math.min(message.length(), MAX_READ));
-        String text = start.replaceAll("\\s+", " ").strip();
+        return Ellipsis.inMiddle(
+                CrashLog.parse(message)
+                        .map(ShortCause::ofCrash)
+                        .orElseGet(() -> normalized(message)),
+                MAX_LENGTH);
+    }
+
+    private static String ofCrash(CrashLog log) {
+        String cause = normalized(log.lastError().orElse(log.message()));
+        List<String> unset = EMPTY_SETTING.matcher(cause).find() ? log.unsetVariables() : List.of();
+        return unset.isEmpty()
+                ? cause
+                : cause + " (unset environment variable " + String.join(", ", unset) + ")";
+    }
+
+    private static String normalized(String message) {
+        String text =
+                inStableOrder(Ellipsis.inMiddle(message, MAX_READ)).replaceAll("\\s+", " ").strip();
         for (Pattern aside : ASIDES) {
             String without = aside.matcher(text).replaceFirst("").strip();
             text = without.isEmpty() ? text : without;
         }
         text = withoutPrefixes(withoutGrpcWrapping(text));
+        for (Rewrite rewrite : REWRITES) {
+            text = rewrite.pattern().matcher(text).replaceAll(rewrite.replacement());
+        }
         Matcher unknown = UNKNOWN_TYPE.matcher(text);
         if (unknown.lookingAt()) {
             text = "unknown " + unknown.group(1) + " type " + unknown.group(2);
         }
-        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
+        return text;
+    }
+
+    /** A collector lists the errors of several components in the random order of a Go map. */
+    private static String inStableOrder(String message) {
+        List<String> errors = withoutPrefixes(message).lines().toList();
+        return errors.size() > 1 && errors.stream().allMatch(error -> error.contains("::"))
+                ? String.join("; ", errors.stream().sorted().toList())
+                : message;
     }
 
     private static String withoutGrpcWrapping(String message) {

@@ -120,6 +120,14 @@ final class AttributeText {
 
     /** {@code text} without secrets, at most {@link #MAX_VALUE} characters. */
     static String redacted(String text, SecretRedactor redactor) {
+        return cut(redactedWhole(text, redactor));
+    }
+
+    /** {@code text} without secrets, as far as it is read. */
+    static String redactedWhole(String text, SecretRedactor redactor) {
+        if (text.isEmpty()) {
+            return text;
+        }
         String read = text;
         if (text.length() > MAX_READ) {
             // Half a secret is not recognised, so the last word goes.
@@ -129,7 +137,7 @@ final class AttributeText {
             }
             read = text.substring(0, end);
         }
-        return cut(redactor.redactMessage(read));
+        return redactor.redactMessage(read);
     }
 
     private static int length(String key, Map<String, String> texts) {

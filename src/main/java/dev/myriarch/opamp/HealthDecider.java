@@ -3,6 +3,7 @@ package dev.myriarch.opamp;
 import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.Reported;
+import dev.myriarch.agent.ShortCause;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.RemoteConfigStatus;
 import dev.myriarch.domain.Severity;
@@ -91,7 +92,7 @@ final class HealthDecider {
         if (report.tree() instanceof Value.Mapping(Map<String, Value> entries)) {
             for (String key : List.of("lastError", "status")) {
                 if (entries.get(key) instanceof Value.Text(String text)) {
-                    return ": " + text;
+                    return ": " + ShortCause.of(text);
                 }
             }
         }

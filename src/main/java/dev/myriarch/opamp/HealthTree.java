@@ -39,8 +39,8 @@ final class HealthTree {
         nodes++;
         Map<String, Value> entries = new LinkedHashMap<>();
         entries.put("healthy", Value.of(health.getHealthy()));
-        putText(entries, "status", health.getStatus());
-        putText(entries, "lastError", health.getLastError());
+        putText(entries, "status", AttributeText.redacted(health.getStatus(), redactor));
+        putText(entries, "lastError", ErrorText.of(health.getLastError(), redactor));
         putTime(entries, "startTime", health.getStartTimeUnixNano());
         putTime(entries, "statusTime", health.getStatusTimeUnixNano());
         if (depth < MAX_DEPTH) {
@@ -63,9 +63,8 @@ final class HealthTree {
 
     private void putText(Map<String, Value> entries, String key, String text) {
         if (!text.isEmpty()) {
-            String cut = AttributeText.redacted(text, redactor);
-            characters += cut.length();
-            entries.put(key, Value.of(cut));
+            characters += text.length();
+            entries.put(key, Value.of(text));
         }
     }
 

@@ -125,7 +125,7 @@ final class MessageMapper {
                 new RemoteConfigReport(
                         hash(reported.getLastRemoteConfigHash()),
                         status,
-                        AttributeText.redacted(reported.getErrorMessage(), redactor)));
+                        ErrorText.of(reported.getErrorMessage(), redactor)));
     }
 
     private static Optional<ComponentsReport> components(AvailableComponents available) {

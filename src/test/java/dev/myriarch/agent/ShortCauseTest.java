@@ -42,6 +42,9 @@ final class ShortCauseTest {
                 "not retryable error: Permanent error: rpc error: code = Unauthenticated desc ="
                         + " bad key $1|bad key $1",
                 "export: rpc error: code = PermissionDenied desc = |export: PermissionDenied",
+                "listen tcp 10.1.2.3:4317: bind: address already in use|listen tcp :4317: bind: address already in use",
+                "listen tcp [fd00::7]:4317: bind: address already in use|listen tcp :4317: bind: address already in use",
+                "read tcp 10.1.2.3:50412->10.0.0.7:4317: i/o timeout|read tcp 10.0.0.7:4317: i/o timeout",
                 "error: |error:",
                 "no space left|no space left",
             })
@@ -53,7 +56,26 @@ final class ShortCauseTest {
     void whateverIsSaidIsShortAndOneLine() {
         assertThat(ShortCause.of("")).isEmpty();
         assertThat(ShortCause.of("a\n\tb")).isEqualTo("a b");
-        assertThat(ShortCause.of("(valid values: [".repeat(100_000))).hasSizeLessThan(161);
+        assertThat(ShortCause.of("(valid values: [".repeat(100_000))).hasSizeLessThanOrEqualTo(240);
+    }
+
+    @Test
+    void longErrorKeepsItsEnd() {
+        assertThat(ShortCause.of("exporters::otlp: " + "step: ".repeat(2000) + "permission denied"))
+                .hasSize(240)
+                .startsWith("exporters::otlp")
+                .endsWith("permission denied");
+    }
+
+    @Test
+    void errorsOfSeveralComponentsGroupInAnyOrder() {
+        assertThat(
+                        ShortCause.of(
+                                "Error: invalid configuration: receivers::a: x\nexporters::b: y\n"))
+                .isEqualTo(
+                        ShortCause.of(
+                                "Error: invalid configuration: exporters::b: y\nreceivers::a: x\n"))
+                .isEqualTo("exporters::b: y; receivers::a: x");
     }
 
     @Test

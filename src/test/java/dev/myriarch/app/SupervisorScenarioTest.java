@@ -78,7 +78,7 @@ class SupervisorScenarioTest {
 
         supervisor.killCollector();
 
-        awaitEvent("crash", "warning", "unhealthy: Agent process PID=");
+        awaitEvent("crash", "warning", "unhealthy: Agent process exited unexpectedly");
         awaitEvent("crash", "info", "healthy again");
         awaitAgent("crash", "in sync and healthy again", SupervisorScenarioTest::settled);
         assertThat(offers("crash")).isEqualTo(1);

@@ -76,7 +76,7 @@ final class AgentCauseTest {
 
         assertThat(cause(agent))
                 .hasValueSatisfying(
-                        cause -> assertThat(cause).hasSizeBetween(160, 300).endsWith("…"));
+                        cause -> assertThat(cause).hasSizeBetween(160, 300).contains("…"));
     }
 
     @Test
