@@ -2469,6 +2469,7 @@ components:
           type: array
           description: Up to three of them
           items: {$ref: "#/components/schemas/AgentName"}
+        advice: {$ref: "#/components/schemas/Advice"}
     AgentName:
       type: object
       required: [id, hostname]
@@ -2612,6 +2613,28 @@ components:
           description: A full state request that has not been sent yet
         identityConflict: {$ref: "#/components/schemas/IdentityConflict"}
         actions: {type: array, items: {$ref: "#/components/schemas/Action"}}
+        configFailure: {$ref: "#/components/schemas/ConfigFailure"}
+        advice: {$ref: "#/components/schemas/Advice"}
+    ConfigFailure:
+      type: object
+      description: Why the offered configuration is marked as failed; it outlasts the supervisor's rollback
+      required: [hash, cause, error, failedAt, rolledBack]
+      properties:
+        hash: {type: string}
+        cause: {type: string, description: The collector's own last error in one line; empty if none was reported}
+        error: {type: string, description: "The agent's message with the crash log snippet, redacted"}
+        failedAt: {type: string, format: date-time}
+        rolledBack: {type: boolean, description: The supervisor reports another configuration as applied}
+    Advice:
+      type: object
+      description: Where a failed configuration or a crash of the collector has to be fixed
+      required: [origin, text]
+      properties:
+        origin:
+          type: string
+          description: Where the fault is, judged by the error
+          enum: [host, git, unknown]
+        text: {type: string, description: The fault and the next step}
     Agent:
       type: object
       description: What the agent reported, and what Git declares for it

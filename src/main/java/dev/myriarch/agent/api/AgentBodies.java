@@ -7,6 +7,7 @@ import dev.myriarch.agent.AgentMap;
 import dev.myriarch.agent.AgentPage;
 import dev.myriarch.agent.AgentStanding;
 import dev.myriarch.agent.AgentStore;
+import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.SharedTrouble;
@@ -144,6 +145,13 @@ final class AgentBodies {
             Surroundings around,
             List<RolloutTargetDto> targets,
             List<ActionDto> actions) {
+        AgentStanding standing = around.standing(agent);
+        String cause =
+                agent.assignment()
+                        .offer()
+                        .failure()
+                        .map(ConfigFailure::cause)
+                        .orElse(standing.cause());
         return new AgentDetailDto(
                 ReportedBodies.agent(agent, partner),
                 summary(agent, around),
@@ -160,7 +168,9 @@ final class AgentBodies {
                 agent.upkeep().restartRequested(),
                 agent.upkeep().resyncRequested(),
                 agent.upkeep().conflict().map(AgentBodies::conflict),
-                actions);
+                actions,
+                FailureBodies.failure(agent),
+                FailureBodies.advice(standing.state(), cause));
     }
 
     static ComponentSetDto components(ConfigHash set, Map<String, List<String>> components) {
@@ -270,7 +280,8 @@ final class AgentBodies {
                 FleetMatcher.namesIn(trouble.cause()),
                 trouble.examples().stream()
                         .map(each -> new AgentNameDto(each.id().uuid(), each.hostName()))
-                        .toList());
+                        .toList(),
+                FailureBodies.advice(trouble.state(), trouble.cause()));
     }
 
     private static List<FacetCountDto> counts(AgentFacets facets, String dimension) {

@@ -1,0 +1,32 @@
+package dev.myriarch.agent.api;
+
+import dev.myriarch.agent.Agent;
+import dev.myriarch.agent.AgentState;
+import dev.myriarch.agent.FailureAdvice;
+import dev.myriarch.gen.AdviceDto;
+import dev.myriarch.gen.ConfigFailureDto;
+import java.util.Optional;
+
+/** Turns a collector's failure and the advice on it into bodies of the API. */
+final class FailureBodies {
+    private FailureBodies() {}
+
+    /** Empty unless the desired configuration is marked as failed. */
+    static Optional<ConfigFailureDto> failure(Agent agent) {
+        return agent.assignment()
+                .offer()
+                .failure()
+                .map(failure ->
+                        new ConfigFailureDto(
+                                failure.hash().hex(),
+                                failure.cause(),
+                                failure.error(),
+                                failure.at(),
+                                AgentCause.isRolledBack(agent)));
+    }
+
+    static Optional<AdviceDto> advice(AgentState state, String cause) {
+        return FailureAdvice.of(state, cause)
+                .map(advice -> new AdviceDto(advice.origin().text(), advice.text()));
+    }
+}
