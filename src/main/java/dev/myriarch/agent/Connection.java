@@ -1,6 +1,7 @@
 package dev.myriarch.agent;
 
 import dev.myriarch.domain.DisconnectCause;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -21,4 +22,7 @@ public record Connection(
         Optional<Instant> disconnectedAt,
         Optional<DisconnectCause> cause,
         Optional<Instant> lastSeenAt,
-        String reason) {}
+        String reason) {
+    /** The longest time between two connections that a rollout does not count as an outage. */
+    public static final Duration SHORT_GAP = Duration.ofSeconds(30);
+}

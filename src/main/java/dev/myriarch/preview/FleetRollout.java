@@ -150,7 +150,8 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                                 change.error()),
                         agent.running(),
                         agent.place(),
-                        agent.updater());
+                        agent.updater(),
+                        agent.history());
         return new Candidate(
                 then,
                 candidate.hostName(),

@@ -219,6 +219,7 @@ public final class Agenda {
         Map<AgentId, RolloutTarget> written = decision.writtenTargets();
         Context context = new Context(view, now.truncatedTo(ChronoUnit.MICROS));
         Map<TargetStatus, Integer> moves = new EnumMap<>(TargetStatus.class);
+        boolean awaitsAgent = WaveSteps.awaitsAgent(new Draft(view, context.now()));
         boolean hasClosed = false;
         for (TargetView before : view.targets()) {
             AgentId agent = before.target().agent();
@@ -228,7 +229,8 @@ public final class Agenda {
             Optional<Item> item =
                     item(
                             context,
-                            new TargetView(after, before.agent(), before.busyElsewhereUntil()));
+                            new TargetView(after, before.agent(), before.busyElsewhereUntil()),
+                            awaitsAgent);
             Item known = item.isPresent() ? items.put(agent, item.get()) : items.remove(agent);
             lost += ReturnRules.isLost(after) ? 1 : 0;
             hasClosed |=
@@ -252,7 +254,7 @@ public final class Agenda {
     }
 
     /** By the rules that decide; empty for a target that needs no further look. */
-    private static Optional<Item> item(Context context, TargetView view) {
+    private static Optional<Item> item(Context context, TargetView view, boolean awaitsAgent) {
         RolloutTarget target = view.target();
         if (!target.state().status().isOpen()) {
             return Optional.empty();
@@ -260,14 +262,14 @@ public final class Agenda {
         Stage stage = Starts.isWaiting(target) ? Stage.HELD : Stage.STARTED;
         String site = view.agent().map(agent -> agent.place().site()).orElse("");
         return Optional.of(
-                switch (judge(context, view)) {
+                switch (judge(context, view, awaitsAgent)) {
                     case Verdict.Hold hold -> new Item(stage, site, hold.until());
                     case Verdict.Becomes _ -> new Item(stage, site, context.now());
                     case Verdict.Ready _ -> new Item(Stage.QUEUED, site, Verdict.NEVER);
                 });
     }
 
-    private static Verdict judge(Context context, TargetView view) {
+    private static Verdict judge(Context context, TargetView view, boolean awaitsAgent) {
         if (context.rollout().state().status() == RolloutStatus.ROLLING_BACK) {
             return ReturnRound.judge(context, view);
         }
@@ -276,7 +278,7 @@ public final class Agenda {
         }
         WaveDraft wave =
                 new WaveDraft(context.rollout().waves().get(view.target().wave()), context.now());
-        return wave.hasBegun()
+        return wave.hasBegun() || (awaitsAgent && !Starts.isConnected(view))
                 ? Starts.judge(context, wave, view)
                 : Verdict.Hold.open(Waiting.Code.WAVE, context.now());
     }

@@ -1,7 +1,9 @@
 package dev.myriarch.rollout;
 
 import dev.myriarch.agent.ConfigProof;
+import dev.myriarch.agent.Connection;
 import dev.myriarch.agent.Reported;
+import dev.myriarch.agent.ShortCause;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.DisconnectCause;
@@ -24,13 +26,15 @@ public record AgentView(
         Wanted wanted,
         Running running,
         Place place,
-        Optional<UpdaterView> updater) {
+        Optional<UpdaterView> updater,
+        History history) {
     public AgentView {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(link, "link");
         Objects.requireNonNull(wanted, "wanted");
         Objects.requireNonNull(running, "running");
         Objects.requireNonNull(place, "place");
+        Objects.requireNonNull(history, "history");
     }
 
     /**
@@ -129,6 +133,35 @@ public record AgentView(
         public Place {
             Objects.requireNonNull(timezone, "timezone");
             Objects.requireNonNull(site, "site");
+        }
+    }
+
+    /**
+     * The latest events that may have ended again before the engine reads the agent.
+     *
+     * @param fault its last unhealthy report that was not about a start or a stop
+     * @param rejection the error of {@link Wanted#failed}, also after the supervisor's own
+     *     rollback; may be empty
+     * @param longGapEndedAt when it last reconnected after more than {@link Connection#SHORT_GAP}
+     * @param processChangedAt when it last reconnected with another collector process
+     */
+    public record History(
+            Optional<Fault> fault,
+            String rejection,
+            Optional<Instant> longGapEndedAt,
+            Optional<Instant> processChangedAt) {
+        public static final History NONE =
+                new History(Optional.empty(), "", Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * @param cause as {@link ShortCause} gives it, may be empty
+     * @param at when the server stored the report
+     */
+    public record Fault(String cause, Instant at) {
+        public Fault {
+            Objects.requireNonNull(cause, "cause");
+            Objects.requireNonNull(at, "at");
         }
     }
 }

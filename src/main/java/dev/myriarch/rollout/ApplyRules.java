@@ -105,9 +105,8 @@ final class ApplyRules {
     /** A failure of the change, unless the agent was unhealthy already when it was offered it. */
     static Becomes failed(
             Context context, RolloutTarget target, TargetReason reason, String message) {
-        boolean isExcused = target.observations().before() == Before.UNWELL && isIllness(reason);
         RolloutTarget.State end =
-                isExcused
+                isExcused(target.observations().before(), reason)
                         ? target.state()
                                 .ended(
                                         TargetStatus.SKIPPED,
@@ -119,10 +118,11 @@ final class ApplyRules {
         return new Becomes(end, target.observations());
     }
 
-    /** What an agent that is ill does with any change. */
-    private static boolean isIllness(TargetReason reason) {
+    /** Whether the fault that the agent had before explains this result with any change. */
+    private static boolean isExcused(Before before, TargetReason reason) {
         return switch (reason) {
-            case APPLY_TIMEOUT, CONFIG_FAILED, INSTALL_FAILED, UNHEALTHY, CRASH_LOOP -> true;
+            case CONFIG_FAILED -> before == Before.REJECTING;
+            case APPLY_TIMEOUT, INSTALL_FAILED, UNHEALTHY, CRASH_LOOP -> before.isFaulty();
             case OFFLINE,
                     RUNNING_DIFFERS,
                     EXECUTOR,

@@ -88,7 +88,8 @@ final class ExecutorSteps {
                         Observations seen =
                                 isBack
                                         ? target.observations()
-                                        : target.observations().found(isIll(draft.context(), each));
+                                        : target.observations()
+                                                .found(condition(draft.context(), each));
                         draft.update(each, target.with(target.state(), seen.asked(now)));
                     }
                 }
@@ -180,8 +181,10 @@ final class ExecutorSteps {
                 && target.state().status() != TargetStatus.CANCELLED;
     }
 
-    private static boolean isIll(Context context, TargetView view) {
-        return view.agent().filter(agent -> Facts.isIll(context, agent)).isPresent();
+    private static Observations.Before condition(Context context, TargetView view) {
+        return view.agent()
+                .map(agent -> Facts.condition(context, agent))
+                .orElse(Observations.Before.WELL);
     }
 
     private static RolloutTarget started(
@@ -191,14 +194,15 @@ final class ExecutorSteps {
         // The update may have stopped or harmed the collector before the executor answered.
         boolean wasWell =
                 Slots.hasSlot(target) && target.observations().before() == Observations.Before.WELL;
-        boolean isIll = !wasWell && isIll(context, view);
+        Observations.Before condition =
+                wasWell ? Observations.Before.WELL : condition(context, view);
         return switch (answer) {
             case Answer.Started(String reference) ->
                     target.with(
                             state.started(
                                     target.observations().asked().orElse(calledAt),
                                     reference(reference)),
-                            target.observations().started(isIll));
+                            target.observations().started(condition));
             case Answer.Later later ->
                     target.with(
                             state.waiting(state.status(), later.code().text(), later.reason()),

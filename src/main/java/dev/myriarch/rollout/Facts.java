@@ -1,10 +1,12 @@
 package dev.myriarch.rollout;
 
+import dev.myriarch.agent.HealthTransition;
 import dev.myriarch.agent.PackageReport;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.RemoteConfigStatus;
+import dev.myriarch.rollout.Observations.Before;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -40,27 +42,24 @@ final class Facts {
 
     /** A new process on its way up, or the old one on its way down. */
     static boolean isStarting(AgentView.Health health) {
-        return health.error().isEmpty()
-                && switch (health.status()) {
-                    case "", "StatusStarting", "StatusStopping" -> true;
-                    default -> false;
-                };
+        return HealthTransition.matches(health.status(), health.error());
     }
 
     /**
-     * It is unhealthy, and not only because it starts. An agent that has refused what it is offered
-     * counts as well: it may be healthy for a moment each time that it tries again.
+     * How the agent is before a change. One that has rejected its configuration may be healthy for
+     * a moment each time that it tries again, so its health does not matter.
      */
-    static boolean isIll(Context context, AgentView agent) {
+    static Before condition(Context context, AgentView agent) {
         if (agent.wanted().failed().isPresent()) {
-            return true;
+            return Before.REJECTING;
         }
         Instant longAgo = context.now().minus(context.policy().timing().applyTimeout());
         return agent.running()
                 .health()
                 .filter(health -> !health.healthy())
                 .filter(health -> !isStarting(health) || health.at().isBefore(longAgo))
-                .isPresent();
+                .map(_ -> Before.UNWELL)
+                .orElse(Before.WELL);
     }
 
     static boolean is(Optional<ConfigHash> hash, String reference) {
@@ -102,8 +101,14 @@ final class Facts {
         };
     }
 
+    /** After its own rollback a supervisor reports the previous configuration, without an error. */
     static String configError(AgentView agent) {
-        return agent.running().config().map(Reported.RemoteConfig::error).orElse("");
+        return agent.running()
+                .config()
+                .filter(config -> config.status() == RemoteConfigStatus.FAILED)
+                .filter(config -> config.hash().equals(agent.wanted().failed()))
+                .map(Reported.RemoteConfig::error)
+                .orElse(agent.history().rejection());
     }
 
     private static boolean isInstallFailed(PackageReport.State state, String reference) {

@@ -73,7 +73,7 @@ final class ForwardRound {
                 .filter(index -> {
                     WaveDraft wave = draft.waves().get(index);
                     return wave.status() != WaveStatus.FAILED
-                            && Threshold.isReached(threshold, wave.newFailures(), wave.total());
+                            && Threshold.isReached(threshold, wave.newFailures(), wave.eligible());
                 })
                 .findFirst();
     }
@@ -90,7 +90,7 @@ final class ForwardRound {
                 "%d of %d agents in wave %s failed; the policy stops at %s"
                         .formatted(
                                 wave.newFailures(),
-                                wave.total(),
+                                wave.eligible(),
                                 wave.name(),
                                 Threshold.words(policy.failureThreshold()));
         draft.set(failed.getAsInt(), WaveStatus.FAILED);
@@ -103,8 +103,12 @@ final class ForwardRound {
         if (draft.context().policy().onFailure() == OnFailure.ROLLBACK) {
             ReturnRound.begin(draft, text);
         } else {
-            draft.set(RolloutStatus.PAUSED, "paused", "error", text);
-            draft.notify("rollout.paused", text);
+            pause(draft, text);
         }
+    }
+
+    static void pause(Draft draft, String text) {
+        draft.set(RolloutStatus.PAUSED, "paused", "error", text);
+        draft.notify("rollout.paused", text);
     }
 }

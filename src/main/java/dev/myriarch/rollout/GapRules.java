@@ -1,5 +1,6 @@
 package dev.myriarch.rollout;
 
+import dev.myriarch.agent.Connection;
 import dev.myriarch.rollout.PolicySnapshot.Timing;
 import dev.myriarch.rollout.Verdict.Becomes;
 import dev.myriarch.rollout.Verdict.Hold;
@@ -8,30 +9,33 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What a gap in the connection means for an agent that has to stay healthy. */
+/**
+ * What a gap in the connection means for an agent that has to stay healthy. A gap of up to {@link
+ * Connection#SHORT_GAP} after which the same collector process runs means nothing: proxies restart,
+ * and load balancers limit the age of connections.
+ */
 final class GapRules {
     /** An agent that keeps losing its connection is not watched for ever. */
-    private static final int MOST_WAITS = 3;
+    private static final int MAX_WAITS = 3;
 
     private GapRules() {}
 
     /**
-     * Empty when there is none.
+     * Empty when there is no gap that matters.
      *
      * @param since when the health wait began
      */
     static Optional<Verdict> judge(
             Context context, RolloutTarget target, AgentView agent, Instant since) {
         if (agent.link().online()) {
-            return agent.link().since().isAfter(since) && mayBeginAgain(context, target, agent)
-                    ? Optional.of(
-                            new Becomes(
-                                    target.state().verifying(agent.link().since()),
-                                    target.observations()))
-                    : Optional.empty();
+            return newProcess(context, target, agent, since)
+                    .or(() -> longGap(context, target, agent, since));
         }
-        Instant back = context.reconnectUntil(agent);
-        if (agent.link().isLostByServer() && context.now().isBefore(back)) {
+        Instant back = agent.link().since().plus(Connection.SHORT_GAP);
+        if (agent.link().isLostByServer() && context.reconnectUntil(agent).isAfter(back)) {
+            back = context.reconnectUntil(agent);
+        }
+        if (context.now().isBefore(back)) {
             return Optional.of(new Hold(Code.RECONNECT, agent.link().since(), back));
         }
         return Optional.of(
@@ -42,14 +46,35 @@ final class GapRules {
                         "the agent lost its connection during the health wait"));
     }
 
+    /** Counts like a restart that the agent reports while it is connected. */
+    private static Optional<Verdict> newProcess(
+            Context context, RolloutTarget target, AgentView agent, Instant since) {
+        Observations seen = target.observations().unwell(target.observations().wasHealthy());
+        return agent.history()
+                .processChangedAt()
+                .filter(since::isBefore)
+                .map(at ->
+                        HealthRules.isCrashLoop(seen) || !mayBeginAgain(context, target, at)
+                                ? HealthRules.crashLoop(context, target)
+                                : new Becomes(target.state().verifying(at), seen));
+    }
+
     /**
-     * The wait begins again after a gap that nobody saw, or that the server caused. Servers that
-     * restart again and again must neither fail the agent nor keep it waiting.
+     * The wait begins again after a long gap that the server caused, or that ended before the
+     * engine read it. Servers that restart again and again must neither fail the agent nor keep it
+     * waiting.
      */
-    private static boolean mayBeginAgain(Context context, RolloutTarget target, AgentView agent) {
+    private static Optional<Verdict> longGap(
+            Context context, RolloutTarget target, AgentView agent, Instant since) {
+        return agent.history()
+                .longGapEndedAt()
+                .filter(at -> at.isAfter(since) && mayBeginAgain(context, target, at))
+                .map(at -> new Becomes(target.state().verifying(at), target.observations()));
+    }
+
+    private static boolean mayBeginAgain(Context context, RolloutTarget target, Instant at) {
         Timing timing = context.policy().timing();
-        Duration most = timing.applyTimeout().plus(timing.healthWait()).multipliedBy(MOST_WAITS);
-        Instant started = target.state().startedAt().orElse(context.now());
-        return agent.link().since().isBefore(started.plus(most));
+        Duration limit = timing.applyTimeout().plus(timing.healthWait()).multipliedBy(MAX_WAITS);
+        return at.isBefore(target.state().startedAt().orElse(context.now()).plus(limit));
     }
 }

@@ -20,14 +20,20 @@ final class HealthRules {
 
     static Verdict judge(Context context, RolloutTarget target, AgentView agent) {
         Instant since = target.state().verifiedAt().orElse(context.now());
-        Optional<Verdict> gap = GapRules.judge(context, target, agent, since);
-        if (gap.isPresent()) {
-            return gap.get();
-        }
         String to = target.refs().to();
         Optional<String> refusal = Facts.refusal(context.kind(), agent, to, since);
         if (refusal.isPresent()) {
             return ApplyRules.refused(context, target, refusal.get());
+        }
+        // Before the gap rules, which may move the start of the wait past the fault.
+        Optional<AgentView.Fault> fault =
+                agent.history().fault().filter(each -> each.at().isAfter(since));
+        if (fault.isPresent()) {
+            return unhealthy(context, target, error(agent, fault.get()));
+        }
+        Optional<Verdict> gap = GapRules.judge(context, target, agent, since);
+        if (gap.isPresent()) {
+            return gap.get();
         }
         if (context.kind() == RolloutKind.VERSION && !Facts.has(context.kind(), agent, to)) {
             return lostIt(context, target, agent);
@@ -43,19 +49,11 @@ final class HealthRules {
             Context context, RolloutTarget target, AgentView.Health health, Instant since) {
         boolean isStart = Facts.isStarting(health);
         if (!isStart && !health.at().isBefore(since)) {
-            return failed(
-                    context,
-                    target,
-                    TargetReason.UNHEALTHY,
-                    ApplyRules.withError("the collector is unhealthy", words(health)));
+            return unhealthy(context, target, words(health));
         }
         Observations seen = target.observations().unwell(target.observations().wasHealthy());
-        if (seen.relapses() > ALLOWED_RELAPSES) {
-            return failed(
-                    context,
-                    target,
-                    TargetReason.CRASH_LOOP,
-                    "crash loop: the collector keeps restarting");
+        if (isCrashLoop(seen)) {
+            return crashLoop(context, target);
         }
         Duration patience = isStart ? context.policy().timing().applyTimeout() : NEW_PROCESS;
         Instant until = since.plus(patience);
@@ -69,6 +67,35 @@ final class HealthRules {
         return seen.equals(target.observations())
                 ? new Hold(Code.HEALTH_WAIT, since, until)
                 : new Becomes(target.state(), seen);
+    }
+
+    static boolean isCrashLoop(Observations seen) {
+        return seen.relapses() > ALLOWED_RELAPSES;
+    }
+
+    static Becomes crashLoop(Context context, RolloutTarget target) {
+        return failed(
+                context,
+                target,
+                TargetReason.CRASH_LOOP,
+                "crash loop: the collector keeps restarting");
+    }
+
+    private static Becomes unhealthy(Context context, RolloutTarget target, String error) {
+        return failed(
+                context,
+                target,
+                TargetReason.UNHEALTHY,
+                ApplyRules.withError("the collector is unhealthy", error));
+    }
+
+    /** The whole error while the agent still reports the fault; only its cause is kept longer. */
+    private static String error(AgentView agent, AgentView.Fault fault) {
+        return agent.running()
+                .health()
+                .filter(health -> !health.healthy() && !Facts.isStarting(health))
+                .map(HealthRules::words)
+                .orElse(fault.cause());
     }
 
     private static String words(AgentView.Health health) {

@@ -7,6 +7,7 @@ import dev.myriarch.rollout.FleetView.Goal;
 import dev.myriarch.rollout.Observations.Before;
 import dev.myriarch.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.rollout.RolloutTarget.Refs;
+import dev.myriarch.rollout.WaveAssignment.Availability;
 import dev.myriarch.rollout.WaveAssignment.Member;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +30,10 @@ final class NewRollout {
                                 .map(each ->
                                         new Member(
                                                 each.agent().id(),
-                                                isFit(each.agent()),
+                                                Availability.of(
+                                                        each.agent(),
+                                                        goal.policy().timing().offlineGracePeriod(),
+                                                        now),
                                                 each.attributes()))
                                 .toList());
         Map<AgentId, Candidate> byId =
@@ -67,10 +71,6 @@ final class NewRollout {
         List<String> versions =
                 targets.stream().map(target -> target.refs().from()).distinct().toList();
         return versions.size() == 1 ? versions.getFirst() : "";
-    }
-
-    private static boolean isFit(AgentView agent) {
-        return agent.link().online() && Facts.isHealthy(agent);
     }
 
     private static Rollout.Wave wave(Goal goal, int index, boolean isEmpty) {
@@ -111,7 +111,7 @@ final class NewRollout {
                                 switch (target.observations().before()) {
                                     case WELL -> target.state().startedAt().isPresent();
                                     case HARMED -> true;
-                                    case UNWELL -> false;
+                                    case UNWELL, REJECTING -> false;
                                 })
                         .isPresent();
         return isHarmed ? Before.HARMED : Before.WELL;

@@ -40,8 +40,15 @@ public record Observations(
         WELL,
         /** It was unhealthy when it was offered the change. */
         UNWELL,
+        /** It had rejected its previous configuration when it was offered the change. */
+        REJECTING,
         /** Another change has harmed it, and this one has to mend that. */
-        HARMED
+        HARMED;
+
+        /** Whether the agent had a fault that no rollout caused. */
+        boolean isFaulty() {
+            return this == UNWELL || this == REJECTING;
+        }
     }
 
     public Observations {
@@ -83,16 +90,15 @@ public record Observations(
     /**
      * The agent is offered the change.
      *
-     * @param isIll whether it is unhealthy now
+     * @param condition how it is now
      */
-    Observations started(boolean isIll) {
-        return planned(found(isIll).before());
+    Observations started(Before condition) {
+        return planned(found(condition).before());
     }
 
     /** Remembers how the agent is just before the change. */
-    Observations found(boolean isIll) {
-        boolean isHarmed = before == Before.HARMED;
-        Before now = isHarmed ? before : isIll ? Before.UNWELL : Before.WELL;
+    Observations found(Before condition) {
+        Before now = before == Before.HARMED ? before : condition;
         return new Observations(
                 wasHealthy, isUnwell, relapses, now, waitingSince, returningSince, asked, deferral);
     }
@@ -181,7 +187,11 @@ public record Observations(
         if (relapses > 0) {
             entries.put("relapses", Value.of(relapses));
         }
-        if (before != Before.WELL) {
+        if (before == Before.REJECTING) {
+            // A replica of an older version knows only the other values of "before".
+            entries.put("before", Value.of("unwell"));
+            entries.put("rejectedBefore", Value.of(true));
+        } else if (before != Before.WELL) {
             entries.put("before", Value.of(before.name().toLowerCase(Locale.ROOT)));
         }
         waitingSince.ifPresent(at -> entries.put("waitingSince", Value.of(at.toString())));
@@ -200,12 +210,19 @@ public record Observations(
                 object.optionalFlag("wasHealthy").orElse(false),
                 object.optionalFlag("isUnwell").orElse(false),
                 (int) object.optionalInteger("relapses", 0, Integer.MAX_VALUE).orElse(0),
-                object.optionalText("before")
-                        .map(text -> Before.valueOf(text.toUpperCase(Locale.ROOT)))
-                        .orElse(Before.WELL),
+                before(object),
                 object.optionalText("waitingSince").map(Instant::parse),
                 object.optionalText("returningSince").map(Instant::parse),
                 object.optionalText("asked").map(Instant::parse),
                 object.optionalObject("deferral").map(Deferral::of));
+    }
+
+    private static Before before(JsonObject stored) {
+        if (stored.optionalFlag("rejectedBefore").orElse(false)) {
+            return Before.REJECTING;
+        }
+        return stored.optionalText("before")
+                .map(text -> Before.valueOf(text.toUpperCase(Locale.ROOT)))
+                .orElse(Before.WELL);
     }
 }

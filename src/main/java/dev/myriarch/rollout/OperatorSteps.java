@@ -88,6 +88,7 @@ final class OperatorSteps {
             }
             reopen(draft, index);
         }
+        UnprovenWaves.acknowledge(draft);
         draft.set(RolloutStatus.RUNNING, "resumed", "info", text("resumed", request));
     }
 
@@ -166,6 +167,7 @@ final class OperatorSteps {
             return false;
         }
         CheckSteps.reset(draft);
+        UnprovenWaves.resetAcknowledged(draft);
         draft.change(new RolloutChange.RetryTargets(again, draft.context().now()));
         for (int index = 0; index < draft.waves().size(); index++) {
             // Not the count of the wave: the operator has not seen what failed after the reading.

@@ -68,7 +68,7 @@ final class ReturnRules {
     static Becomes failed(Context context, RolloutTarget target, String reason, String message) {
         String before = target.state().message();
         String both = before.isEmpty() ? message : message + "; before that: " + before;
-        return target.observations().before() == Observations.Before.UNWELL
+        return target.observations().before().isFaulty()
                 ? ended(
                         context,
                         target,

@@ -37,13 +37,17 @@ public record Rollout(
 
     /**
      * A fix in Git replaces the rollout if it concerns a target in one of these statuses: open,
-     * failed while the rollout is paused, or succeeded while the checks of the wave still run. A
-     * version rollout is replaced by any other version in Git.
+     * failed (or unhealthy before, in a failed wave) while the rollout is paused, or succeeded
+     * while the checks of the wave still run. A version rollout is replaced by any other version in
+     * Git.
      */
     public Set<TargetStatus> unsettled() {
         EnumSet<TargetStatus> statuses = EnumSet.copyOf(TargetStatus.OPEN);
         if (state.status() == RolloutStatus.PAUSED) {
             statuses.add(TargetStatus.FAILED);
+            if (waves.stream().anyMatch(Wave::failedWithUnhealthyAgents)) {
+                statuses.add(TargetStatus.SKIPPED);
+            }
         }
         boolean isLookedAt =
                 waves.get(state.currentWave()).checks().stream().anyMatch(check -> !check.isOver());
@@ -143,6 +147,10 @@ public record Rollout(
         /** Failures that no operator took note of. */
         public int newFailures() {
             return Math.max(0, counts.of(TargetStatus.FAILED) - acknowledgedFailures);
+        }
+
+        private boolean failedWithUnhealthyAgents() {
+            return status == WaveStatus.FAILED && counts.unhealthyBefore() > 0;
         }
 
         /**

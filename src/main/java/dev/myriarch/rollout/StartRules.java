@@ -4,7 +4,10 @@ import dev.myriarch.rollout.StartTimes.StartTime;
 import dev.myriarch.rollout.Verdict.Becomes;
 import dev.myriarch.rollout.Verdict.Hold;
 import dev.myriarch.rollout.Waiting.Code;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** When a target may start, apart from how many change at the same time. */
@@ -35,12 +38,11 @@ final class StartRules {
             Instant again = target.observations().asked().orElse(context.now());
             return context.now().isBefore(again) ? new Hold(Code.MERGE, since, again) : READY;
         }
-        Instant graceEnd = since.plus(context.policy().timing().offlineGracePeriod());
         // A target that holds up the other rollout never waits for it, so there is no deadlock.
         boolean givesWay = view.isBusyElsewhere(context.now()) && !Slots.hasSlot(target);
         // The restart for an update is no reason to skip the agent.
         if (!agent.link().online() && !givesWay) {
-            return offline(context, graceEnd, target, agent);
+            return offline(context, target, agent);
         }
         StartTime time = context.startTime(agent.place().timezone());
         if (time.obstacle().isPresent()) {
@@ -49,7 +51,7 @@ final class StartRules {
         if (givesWay) {
             return new Hold(Code.OTHER_ROLLOUT, since, nextLook(context.now()));
         }
-        return context.needsUpdater() ? updater(context, since, graceEnd, target, agent) : READY;
+        return context.needsUpdater() ? updater(context, since, target, agent) : READY;
     }
 
     /** At fixed times: a wake-up time that moved with every tick would be written by every tick. */
@@ -69,11 +71,19 @@ final class StartRules {
                 && agent.running().config().filter(told -> told.at().isAfter(since)).isPresent();
     }
 
-    private static Verdict offline(
-            Context context, Instant graceEnd, RolloutTarget target, AgentView agent) {
+    /**
+     * The grace period runs from when the agent left. If the server ended the connection, it runs
+     * from the creation of the rollout at the earliest: the server may have been down until then.
+     */
+    private static Verdict offline(Context context, RolloutTarget target, AgentView agent) {
+        Duration grace = context.policy().timing().offlineGracePeriod();
         boolean byServer = agent.link().isLostByServer();
         Instant back = context.reconnectUntil(agent);
-        Instant until = byServer && back.isAfter(graceEnd) ? back : graceEnd;
+        Instant until = agent.link().since().plus(grace);
+        if (byServer) {
+            Instant created = context.rollout().request().createdAt();
+            until = Collections.max(List.of(until, back, created.plus(grace)));
+        }
         if (context.now().isBefore(until)) {
             boolean mayReturn = byServer && context.now().isBefore(back);
             return new Hold(mayReturn ? Code.RECONNECT : Code.OFFLINE, agent.link().since(), until);
@@ -87,11 +97,8 @@ final class StartRules {
     }
 
     private static Verdict updater(
-            Context context,
-            Instant since,
-            Instant graceEnd,
-            RolloutTarget target,
-            AgentView agent) {
+            Context context, Instant since, RolloutTarget target, AgentView agent) {
+        Instant graceEnd = since.plus(context.policy().timing().offlineGracePeriod());
         Optional<UpdaterView> updater = agent.updater();
         if (updater.filter(UpdaterView::online).isPresent()) {
             return READY;

@@ -49,10 +49,13 @@ final class Starts {
     private List<Waiting> settle(RolloutView view) {
         List<Waiting> waiting = new ArrayList<>();
         Map<Update, String> left = new HashMap<>();
+        boolean awaitsAgent = WaveSteps.awaitsAgent(draft);
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
             WaveDraft wave = draft.waves().get(target.wave());
-            if (!isWaiting(target) || !wave.hasBegun()) {
+            boolean mayBeSkipped =
+                    awaitsAgent && target.wave() == draft.currentWave() && !isConnected(each);
+            if (!isWaiting(target) || !(wave.hasBegun() || mayBeSkipped)) {
                 continue;
             }
             Verdict verdict = judge(draft.context(), wave, each);
@@ -117,6 +120,10 @@ final class Starts {
                 || target.state().status() == TargetStatus.WAITING_WINDOW;
     }
 
+    static boolean isConnected(TargetView view) {
+        return view.agent().filter(agent -> agent.link().online()).isPresent();
+    }
+
     /** Whether the rules let a target start, apart from how many change at the same time. */
     static boolean isReady(Draft draft, TargetView view) {
         WaveDraft wave = draft.waves().get(view.target().wave());
@@ -163,7 +170,7 @@ final class Starts {
                 view,
                 target.with(
                         target.state().started(context.now(), Optional.empty()),
-                        target.observations().started(Facts.isIll(context, agent))));
+                        target.observations().started(Facts.condition(context, agent))));
         // With another attempt the agent may have it already.
         boolean hasIt = Facts.has(context.kind(), agent, target.refs().to());
         Duration next = hasIt ? Duration.ZERO : context.policy().timing().applyTimeout();

@@ -35,6 +35,14 @@ public record TargetCounts(Map<TargetStatus, Integer> byStatus, int unhealthyBef
         return total;
     }
 
+    /**
+     * The targets that have succeeded or failed, or still can: what a percentage of failures is
+     * taken of.
+     */
+    public int eligible() {
+        return total() - of(TargetStatus.SKIPPED) - of(TargetStatus.CANCELLED);
+    }
+
     public TargetCounts plus(TargetCounts other) {
         Map<TargetStatus, Integer> sum = new EnumMap<>(TargetStatus.class);
         sum.putAll(byStatus);

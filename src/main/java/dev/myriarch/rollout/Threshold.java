@@ -17,7 +17,7 @@ public final class Threshold {
     /**
      * The most failures that do not reach it.
      *
-     * @param total agents of the wave
+     * @param total see {@link TargetCounts#eligible}
      */
     public static int allowed(FailureThreshold threshold, int total) {
         int byNumber = threshold.maxFailed() > 0 ? threshold.maxFailed() - 1 : total;

@@ -59,7 +59,9 @@ final class WaitingTexts {
             case HEALTH_WAIT -> "the agent has to stay healthy for a while";
             case RUNNING_PROOF -> "the agent is not running the offered configuration yet";
             case RECONNECT ->
-                    "the server closed the connection and the agent has not reconnected yet";
+                    view.agent().filter(agent -> agent.link().isLostByServer()).isPresent()
+                            ? "the server closed the connection and the agent has not reconnected yet"
+                            : "the connection ended and the agent has not reconnected yet";
             case ARTIFACT -> reason(view, "the package is being fetched");
             case EXECUTOR -> reason(view, "the executor has not responded yet");
             case MERGE -> reason(view, "a merge request is open");

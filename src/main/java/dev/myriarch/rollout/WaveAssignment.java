@@ -4,12 +4,18 @@ import dev.myriarch.base.Sha256;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.gitops.RolloutPolicy.Wave;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Puts the agents of a new rollout into its waves. Which agents go first differs from rollout to
@@ -19,17 +25,45 @@ import java.util.Map;
 public final class WaveAssignment {
     private WaveAssignment() {}
 
+    /** Whether an agent can try a change, from the most to the least suitable. */
+    public enum Availability {
+        /** Connected and healthy. */
+        HEALTHY,
+        /** Connected and unhealthy. */
+        UNHEALTHY,
+        /** The server ended its connection, so it is expected back. */
+        RECONNECTING,
+        /** Offline for less than the grace period. */
+        RECENTLY_OFFLINE,
+        /** Offline for longer than the grace period. */
+        OFFLINE;
+
+        static Availability of(AgentView agent, Duration gracePeriod, Instant now) {
+            if (agent.link().online()) {
+                return Facts.isHealthy(agent) ? HEALTHY : UNHEALTHY;
+            }
+            if (agent.link().isLostByServer()) {
+                return RECONNECTING;
+            }
+            return now.isBefore(agent.link().since().plus(gracePeriod))
+                    ? RECENTLY_OFFLINE
+                    : OFFLINE;
+        }
+    }
+
     /**
-     * @param isFit whether it is connected and healthy now
      * @param attributes its attribute view
      */
-    public record Member(AgentId agent, boolean isFit, Map<String, String> attributes) {}
+    public record Member(
+            AgentId agent, Availability availability, Map<String, String> attributes) {}
 
     /**
      * Each wave takes from the agents that the waves before it left: one with a selector all that
-     * match, one with a percentage as many as are missing until this share of all agents, rounded
-     * up, has a wave, one with a count the same until that many have one. A count is for trying a
-     * change, so it takes agents that are connected and healthy before others.
+     * match, one with a percentage as many as are missing until this share of the agents that can
+     * try the change, rounded up, has a wave, one with a count the same until that many have one. A
+     * count is for trying a change, so it takes agents that are connected and healthy before
+     * others. Agents that cannot try the change go to the wave whose selector matches them, or else
+     * to the one with 100 %.
      *
      * @param waves those of a {@link PolicySnapshot}: the last one takes everybody who is left
      * @return the agents of each wave in the order in which they start; none for an empty wave
@@ -37,10 +71,14 @@ public final class WaveAssignment {
     public static List<List<AgentId>> assign(
             RolloutId rollout, List<Wave> waves, List<Member> members) {
         Map<AgentId, Member> left = inOrder(rollout, members);
-        int total = left.size();
+        Predicate<Member> canTry = canTry(members);
+        long total = left.values().stream().filter(canTry).count();
         List<List<AgentId>> assigned = new ArrayList<>();
         for (Wave wave : waves) {
-            assigned.add(take(wave, left, total));
+            List<AgentId> taken =
+                    select(wave, left.values(), canTry, total).map(Member::agent).toList();
+            taken.forEach(left::remove);
+            assigned.add(taken);
         }
         if (!left.isEmpty()) {
             throw new IllegalArgumentException("the last wave must cover all remaining agents");
@@ -48,27 +86,36 @@ public final class WaveAssignment {
         return assigned;
     }
 
-    private static List<AgentId> take(Wave wave, Map<AgentId, Member> left, int total) {
-        long share =
-                wave.count().isPresent()
-                        ? wave.count().get()
-                        : (wave.percent().orElse(0) * (long) total + 99) / 100;
-        long missing = share - (total - left.size());
-        List<AgentId> taken = new ArrayList<>();
-        List<Member> rest = new ArrayList<>(left.values());
+    /**
+     * Offline agents count only while no agent is connected or reconnecting: a fleet that returns
+     * from a short outage must not find itself in one wave.
+     */
+    private static Predicate<Member> canTry(List<Member> members) {
+        Predicate<Member> isPresent =
+                member -> member.availability().compareTo(Availability.RECONNECTING) <= 0;
+        return members.stream().anyMatch(isPresent)
+                ? isPresent
+                : member -> member.availability() == Availability.RECENTLY_OFFLINE;
+    }
+
+    /**
+     * @param total of all agents those that can try the change
+     */
+    private static Stream<Member> select(
+            Wave wave, Collection<Member> left, Predicate<Member> canTry, long total) {
+        if (wave.selector().isPresent()) {
+            return left.stream().filter(each -> wave.selector().get().matches(each.attributes()));
+        }
+        if (wave.percent().equals(Optional.of(100))) {
+            return left.stream();
+        }
+        List<Member> candidates = new ArrayList<>(left.stream().filter(canTry).toList());
+        long share = (wave.percent().orElse(0) * total + 99) / 100;
         if (wave.count().isPresent()) {
-            rest.sort(Comparator.comparing(Member::isFit).reversed());
+            share = wave.count().get();
+            candidates.sort(Comparator.comparing(Member::availability));
         }
-        for (Member member : rest) {
-            if (wave.selector().isEmpty() && taken.size() >= missing) {
-                break;
-            }
-            if (wave.selector().map(s -> s.matches(member.attributes())).orElse(true)) {
-                taken.add(member.agent());
-                left.remove(member.agent());
-            }
-        }
-        return taken;
+        return candidates.stream().limit(Math.max(0, share - (total - candidates.size())));
     }
 
     private static Map<AgentId, Member> inOrder(RolloutId rollout, List<Member> members) {

@@ -67,7 +67,7 @@ final class WaveDraft {
 
     /** Whether an agent got the change, so that there is something to look at. */
     boolean isTried() {
-        return hasUnhealthyBefore()
+        return unhealthyBefore > 0
                 || count(TargetStatus.SUCCEEDED) + count(TargetStatus.FAILED) > 0;
     }
 
@@ -77,9 +77,18 @@ final class WaveDraft {
         unhealthyBefore += (to.wasUnhealthyBefore() ? 1 : 0) - (from.wasUnhealthyBefore() ? 1 : 0);
     }
 
-    /** Whether agents tried the change that were unhealthy anyway, so that they prove nothing. */
-    boolean hasUnhealthyBefore() {
-        return unhealthyBefore > 0;
+    boolean hasSuccess() {
+        return count(TargetStatus.SUCCEEDED) > 0;
+    }
+
+    /** See {@link TargetCounts#unhealthyBefore}. */
+    int unhealthyBefore() {
+        return unhealthyBefore;
+    }
+
+    /** See {@link TargetCounts#eligible}. */
+    int eligible() {
+        return new TargetCounts(counts, unhealthyBefore).eligible();
     }
 
     int count(TargetStatus which) {

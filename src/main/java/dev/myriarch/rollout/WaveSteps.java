@@ -1,7 +1,6 @@
 package dev.myriarch.rollout;
 
 import dev.myriarch.base.Plural;
-import dev.myriarch.gitops.RolloutPolicy.Wave;
 import java.util.Optional;
 
 /** From wave to wave: the next one begins when nothing is open in those before it. */
@@ -21,7 +20,26 @@ final class WaveSteps {
     static boolean isDue(Draft draft) {
         WaveDraft wave = draft.wave();
         boolean isOver = wave.open() == 0 && wave.checks().stream().noneMatch(CheckState::isOpen);
-        return !isBusyBefore(draft) && (isOver || !wave.hasBegun());
+        return !isBusyBefore(draft) && (isOver || (!wave.hasBegun() && !awaitsAgent(draft)));
+    }
+
+    /**
+     * Whether the current wave needs an approval only because the previous one had no success. It
+     * asks for it when one of its agents is connected. Until then it skips those whose grace period
+     * ends, so the rollout of a fleet that is entirely offline completes.
+     */
+    static boolean awaitsAgent(Draft draft) {
+        return draft.wave().status() == WaveStatus.PENDING
+                && !draft.wave().requiresApproval()
+                && passed(draft).isEmpty()
+                && UnprovenWaves.previous(draft).isPresent()
+                && !isBusyBefore(draft);
+    }
+
+    private static boolean seesConnectedAgent(Draft draft) {
+        return draft.context().targets().stream()
+                .filter(each -> each.target().wave() == draft.currentWave())
+                .anyMatch(each -> Starts.isWaiting(each.target()) && Starts.isConnected(each));
     }
 
     /** Targets of earlier waves may have got another attempt. */
@@ -63,11 +81,23 @@ final class WaveSteps {
     }
 
     private static boolean begin(Draft draft, WaveDraft wave) {
-        if (wave.open() == 0) {
+        if (wave.total() == 0) {
             draft.set(draft.currentWave(), WaveStatus.SKIPPED);
             return next(draft);
         }
-        if (wave.requiresApproval() || passed(draft).isPresent() || untried(draft).isPresent()) {
+        if (wave.open() == 0) {
+            // It ends as a wave that has run, so that its skipped targets can be retried.
+            draft.set(draft.currentWave(), WaveStatus.RUNNING);
+            CheckSteps.prepare(draft);
+            return true;
+        }
+        if (awaitsAgent(draft) && !seesConnectedAgent(draft)) {
+            run(draft);
+            return false;
+        }
+        if (wave.requiresApproval()
+                || passed(draft).isPresent()
+                || UnprovenWaves.previous(draft).isPresent()) {
             draft.set(draft.currentWave(), WaveStatus.WAITING_APPROVAL);
             draft.notify(
                     "rollout.waiting_approval",
@@ -110,31 +140,9 @@ final class WaveSteps {
         return Optional.empty();
     }
 
-    /**
-     * The wave before this one, when nobody has seen there whether the change is good. It was to
-     * try it on a number of agents, or to be checked, and all of them were offline or left the
-     * fleet, or those that tried it were unhealthy before. Then a person decides whether the others
-     * go first.
-     */
-    private static Optional<String> untried(Draft draft) {
-        for (int index = draft.currentWave() - 1; index >= 0; index--) {
-            WaveDraft wave = draft.waves().get(index);
-            if (wave.total() > 0) {
-                Wave declared = draft.context().policy().waves().get(index);
-                boolean isTrial =
-                        declared.count().isPresent()
-                                || !declared.checks().isEmpty()
-                                || wave.hasUnhealthyBefore();
-                int tried = wave.count(TargetStatus.SUCCEEDED) + wave.count(TargetStatus.FAILED);
-                return isTrial && tried == 0 ? Optional.of(wave.name()) : Optional.empty();
-            }
-        }
-        return Optional.empty();
-    }
-
     private static String because(Draft draft) {
-        return untried(draft)
-                .map(name -> ": no healthy agent in wave " + name + " has tried the change")
+        return UnprovenWaves.previous(draft)
+                .map(name -> ": no agent in wave " + name + " succeeded")
                 .or(() ->
                         passed(draft)
                                 .map(name ->
@@ -152,6 +160,15 @@ final class WaveSteps {
         if (draft.currentWave() + 1 < draft.waves().size()) {
             draft.nextWave();
             return true;
+        }
+        if (UnprovenWaves.pauseInsteadOfCompleting(draft)) {
+            return false;
+        }
+        // An earlier wave that an operator has resumed is running again.
+        for (int index = 0; index < draft.currentWave(); index++) {
+            if (draft.waves().get(index).status() == WaveStatus.RUNNING) {
+                draft.set(index, WaveStatus.COMPLETED);
+            }
         }
         draft.set(RolloutStatus.COMPLETED, "completed", "info", "all waves finished");
         draft.notify("rollout.completed", "all waves finished");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.domain.DisconnectCause;
+import dev.myriarch.domain.RemoteConfigStatus;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -93,10 +94,96 @@ class HealthRulesTest {
     }
 
     @Test
-    void anAgentThatGoesAwayFails() {
+    void anUnhealthyReportFailsTheTargetAlsoWhenItEndedBetweenTwoTicks() {
         lab.allApply().after(SECOND);
+        agent(agent -> agent.unhealthy("queue is full", lab.now).healthy(lab.now.plusMillis(1)));
+        assertFailed("unhealthy");
+        assertThat(lab.target(0).state().message())
+                .isEqualTo("the collector is unhealthy: queue is full");
+    }
+
+    @Test
+    void anUnhealthyReportFromBeforeTheWaitDoesNotCount() {
+        agent(agent -> agent.unhealthy("exit status 1", lab.now).healthy(lab.now));
+        assertThat(lab.after(SECOND).allApply().after(WAIT).status(0))
+                .isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void theErrorOfARejectionSurvivesTheRollbackOfTheSupervisor() {
+        agent(agent ->
+                agent.refuses("unknown exporter", lab.now)
+                        .reports(TestAgent.OLD, RemoteConfigStatus.APPLIED, "", lab.now));
+        assertThat(lab.target(0).state().message())
+                .isEqualTo("the agent rejected the configuration: unknown exporter");
+    }
+
+    @Test
+    void aReconnectDoesNotHideAnUnhealthyReport() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.unhealthy("panic", lab.now).restarted(lab.now.plusSeconds(5)));
+        assertFailed("unhealthy");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReconnectWithinThirtySecondsNeitherFailsNorRestartsTheWait(DisconnectCause cause) {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.offline(cause, lab.now));
+        lab.after(Duration.ofSeconds(29));
+        agent(agent -> agent.online(lab.now));
+        assertThat(lab.after(Duration.ofSeconds(29)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aProxyThatEndsEveryConnectionDoesNotProlongTheWait() {
+        lab.allApply();
+        for (int connection = 0; connection < 3; connection++) {
+            lab.after(Duration.ofSeconds(19));
+            agent(agent -> agent.offline(DisconnectCause.NETWORK, lab.now));
+            lab.after(SECOND);
+            agent(agent -> agent.online(lab.now));
+        }
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aTargetDoesNotSucceedWhileItsAgentIsOffline() {
+        lab.allApply().after(WAIT.minus(SECOND));
         agent(agent -> agent.offline(DisconnectCause.NETWORK, lab.now));
+        assertThat(lab.after(Duration.ofSeconds(29)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        lab.after(SECOND);
         assertFailed("offline");
+    }
+
+    @Test
+    void aLongGapThatEndedBetweenTwoTicksRestartsTheWait() {
+        lab.allApply().agent(0, agent -> agent.offline(DisconnectCause.NETWORK, lab.now));
+        lab.now = lab.now.plusSeconds(31);
+        agent(agent -> agent.online(lab.now));
+        assertThat(lab.after(WAIT.minus(SECOND)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aSupervisorThatIsRestartedOnceHasToStayHealthyFromThenOn() {
+        lab.allApply().after(Duration.ofSeconds(50));
+        agent(agent -> agent.shutsDown(lab.now));
+        agent(agent -> agent.offline(DisconnectCause.AGENT, lab.now));
+        lab.after(SECOND);
+        agent(agent -> agent.restarted(lab.now));
+        assertThat(lab.after(WAIT.minus(SECOND)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void theSecondReconnectWithANewProcessIsACrashLoop() {
+        lab.allApply().after(Duration.ofSeconds(20));
+        agent(agent -> agent.restarted(lab.now));
+        assertThat(lab.after(Duration.ofSeconds(50)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        agent(agent -> agent.restarted(lab.now));
+        assertFailed("crash_loop");
     }
 
     @ParameterizedTest

@@ -78,7 +78,7 @@ class RolloutWaitingTest {
         Waiting waiting = target(lab.tick(), 0);
         assertThat(waiting.code()).isEqualTo(Code.OFFLINE);
         assertThat(waiting.since()).isEqualTo(lab.now.minusSeconds(9));
-        assertThat(waiting.until()).contains(lab.now.plus(Duration.ofMinutes(15)));
+        assertThat(waiting.until()).contains(lab.now.minusSeconds(9).plus(Duration.ofMinutes(15)));
         lab.agent(0, agent -> agent.offline(DisconnectCause.REPLICA_LOST, lab.now));
         assertThat(target(lab, 0).code()).isEqualTo(Code.RECONNECT);
     }

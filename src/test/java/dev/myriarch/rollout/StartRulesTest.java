@@ -85,7 +85,7 @@ class StartRulesTest {
                 .filteredOn(Effect.Notify.class::isInstance)
                 .last()
                 .asString()
-                .contains("no healthy agent in wave canary has tried the change");
+                .contains("no agent in wave canary succeeded");
 
         lab.request(OperatorAction.APPROVE);
         assertThat(lab.count(TargetStatus.IN_PROGRESS)).isEqualTo(3);

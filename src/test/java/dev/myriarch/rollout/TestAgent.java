@@ -1,12 +1,15 @@
 package dev.myriarch.rollout;
 
 import dev.myriarch.agent.ConfigProof;
+import dev.myriarch.agent.Connection;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.domain.RemoteConfigStatus;
+import dev.myriarch.rollout.AgentView.Fault;
 import dev.myriarch.rollout.AgentView.Health;
+import dev.myriarch.rollout.AgentView.History;
 import dev.myriarch.rollout.AgentView.Link;
 import dev.myriarch.rollout.AgentView.Place;
 import dev.myriarch.rollout.AgentView.Proof;
@@ -38,7 +41,8 @@ public record TestAgent(AgentView view) {
                                 Optional.of(new Health(true, "StatusOK", "", connectedAt)),
                                 Optional.empty()),
                         Place.UNKNOWN,
-                        Optional.empty()));
+                        Optional.empty(),
+                        History.NONE));
     }
 
     private static Reported.RemoteConfig report(
@@ -59,7 +63,8 @@ public record TestAgent(AgentView view) {
                         view.wanted(),
                         view.running(),
                         view.place(),
-                        view.updater()));
+                        view.updater(),
+                        view.history()));
     }
 
     public TestAgent at(String timezone, String site) {
@@ -71,7 +76,8 @@ public record TestAgent(AgentView view) {
                         view.wanted(),
                         view.running(),
                         new Place(timezone, site),
-                        view.updater()));
+                        view.updater(),
+                        view.history()));
     }
 
     public TestAgent with(UpdaterView updater) {
@@ -83,7 +89,8 @@ public record TestAgent(AgentView view) {
                         view.wanted(),
                         view.running(),
                         view.place(),
-                        Optional.of(updater)));
+                        Optional.of(updater),
+                        view.history()));
     }
 
     public TestAgent offline(DisconnectCause cause, Instant at) {
@@ -91,7 +98,29 @@ public record TestAgent(AgentView view) {
     }
 
     public TestAgent online(Instant at) {
-        return with(new Link(true, at, Optional.empty()));
+        History history = view.history();
+        boolean wasLong =
+                !view.link().online()
+                        && view.link().since().plus(Connection.SHORT_GAP).isBefore(at);
+        return with(new Link(true, at, Optional.empty()))
+                .with(
+                        new History(
+                                history.fault(),
+                                history.rejection(),
+                                wasLong ? Optional.of(at) : history.longGapEndedAt(),
+                                history.processChangedAt()));
+    }
+
+    /** It reconnects with another collector process, which is healthy already. */
+    public TestAgent restarted(Instant at) {
+        TestAgent back = online(at).healthy(at);
+        History history = back.view.history();
+        return back.with(
+                new History(
+                        history.fault(),
+                        history.rejection(),
+                        history.longGapEndedAt(),
+                        Optional.of(at)));
     }
 
     public TestAgent assigned(ConfigHash hash) {
@@ -137,7 +166,14 @@ public record TestAgent(AgentView view) {
     /** It refuses what it is offered. */
     public TestAgent refuses(String error, Instant at) {
         ConfigHash hash = view.wanted().desired().orElseThrow();
+        History history = view.history();
         return with(report(hash, RemoteConfigStatus.FAILED, error, at))
+                .with(
+                        new History(
+                                history.fault(),
+                                error,
+                                history.longGapEndedAt(),
+                                history.processChangedAt()))
                 .with(
                         new Wanted(
                                 view.wanted().assigned(),
@@ -156,7 +192,19 @@ public record TestAgent(AgentView view) {
     }
 
     public TestAgent unhealthy(String error, Instant at) {
-        return with(new Health(false, "StatusPermanentError", error, at));
+        History history = view.history();
+        return with(new Health(false, "StatusPermanentError", error, at))
+                .with(
+                        new History(
+                                Optional.of(new Fault(error, at)),
+                                history.rejection(),
+                                history.longGapEndedAt(),
+                                history.processChangedAt()));
+    }
+
+    /** The last report of a supervisor that was told to stop. */
+    public TestAgent shutsDown(Instant at) {
+        return with(new Health(false, "", "Supervisor is shutdown", at));
     }
 
     public TestAgent proof(ConfigProof.Result result, String... paths) {
@@ -222,6 +270,20 @@ public record TestAgent(AgentView view) {
                         wanted,
                         running,
                         view.place(),
-                        view.updater()));
+                        view.updater(),
+                        view.history()));
+    }
+
+    private TestAgent with(History history) {
+        return new TestAgent(
+                new AgentView(
+                        view.id(),
+                        view.fleet(),
+                        view.link(),
+                        view.wanted(),
+                        view.running(),
+                        view.place(),
+                        view.updater(),
+                        history));
     }
 }

@@ -53,17 +53,17 @@ class UnhealthyBeforeTest {
     }
 
     @Test
-    void norIsItWhenItCannotEvenTakeTheChange() {
+    void aRejectionIsAFailureAllTheSame() {
         RolloutLab lab = lab(plain(), 2).tick();
 
-        lab.agent(0, agent -> agent.refuses("disk full", lab.now)).allApplyBut(RolloutLab.id(0));
+        lab.agent(0, agent -> agent.refuses("port in use", lab.now)).allApplyBut(RolloutLab.id(0));
 
-        assertThat(lab.reason(0)).isEqualTo("unhealthy_before");
-        assertThat(lab.after(MINUTE).status()).isEqualTo(RolloutStatus.COMPLETED);
+        assertThat(lab.reason(0)).isEqualTo("config_failed");
+        assertThat(lab.status()).isEqualTo(RolloutStatus.PAUSED);
     }
 
     @Test
-    void norIsItWhenItRefusedWhatItHadBefore() {
+    void aRejectionIsNoFailureWhenTheAgentHadRejectedItsPreviousConfiguration() {
         RolloutLab lab =
                 RolloutLab.config(plain().policy(), 2)
                         .agent(
@@ -109,7 +109,7 @@ class UnhealthyBeforeTest {
                         .agent();
         lab.agent(first, agent -> agent.unhealthy("disk full", hourAgo())).tick();
 
-        lab.agent(first, agent -> agent.refuses("disk full", lab.now)).tick();
+        lab.allApply().after(MINUTE.multipliedBy(2));
 
         assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
         assertThat(lab.count(TargetStatus.PENDING)).isEqualTo(3);
@@ -118,7 +118,7 @@ class UnhealthyBeforeTest {
     @Test
     void aRollbackTakesItBackAsWell() {
         RolloutLab lab = lab(plain().concurrent(1), 2).tick();
-        lab.agent(0, agent -> agent.refuses("disk full", lab.now)).tick();
+        lab.allApply().after(MINUTE.multipliedBy(2));
         assertThat(lab.reason(0)).isEqualTo("unhealthy_before");
 
         lab.request(OperatorAction.ROLLBACK);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.Selector;
 import dev.myriarch.gitops.RolloutPolicy.Wave;
+import dev.myriarch.rollout.WaveAssignment.Availability;
 import dev.myriarch.rollout.WaveAssignment.Member;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,7 +44,13 @@ class WaveAssignmentTest {
     void aCountTakesAgentsThatAreConnected() {
         List<Member> members =
                 members(15).stream()
-                        .map(each -> new Member(each.agent(), isLast(each), each.attributes()))
+                        .map(each ->
+                                new Member(
+                                        each.agent(),
+                                        isLast(each)
+                                                ? Availability.HEALTHY
+                                                : Availability.UNHEALTHY,
+                                        each.attributes()))
                         .toList();
         assertThat(WaveAssignment.assign(ID, List.of(number(1), share(100)), members).getFirst())
                 .containsExactly(members.getLast().agent());
@@ -114,7 +121,7 @@ class WaveAssignmentTest {
             members.add(
                     new Member(
                             new AgentId(new UUID(7, number)),
-                            true,
+                            Availability.HEALTHY,
                             Map.of("site.type", number < 3 ? "lab" : "edge")));
         }
         return members;

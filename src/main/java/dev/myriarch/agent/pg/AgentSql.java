@@ -1,5 +1,6 @@
 package dev.myriarch.agent.pg;
 
+import dev.myriarch.agent.Connection;
 import dev.myriarch.db.GivenRow;
 import java.util.List;
 
@@ -72,11 +73,14 @@ final class AgentSql {
             UPDATE agents SET online = TRUE, replica = given.replica, transport = given.transport,
               remote_address = given.address, connection_id = given.holder, connected_at = given.at,
               disconnect_cause = NULL, disconnect_reason = '',
+              long_gap_ended_at = CASE WHEN NOT online AND disconnected_at < given.at - interval '%d seconds'
+                THEN given.at ELSE long_gap_ended_at END,
               last_seen_at = GREATEST(last_seen_at, given.at), updated_at = given.at
             FROM %s WHERE agents.id = given.id
             RETURNING agents.id
             """
                     .formatted(
+                            Connection.SHORT_GAP.toSeconds(),
                             GivenRow.table(
                                     "replica text, transport text, address text, holder uuid, at timestamptz"));
 

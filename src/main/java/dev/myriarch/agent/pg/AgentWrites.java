@@ -5,6 +5,7 @@ import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.Description;
+import dev.myriarch.agent.HealthTransition;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.ReportedFields;
 import dev.myriarch.agent.ShortCause;
@@ -247,6 +248,9 @@ final class AgentWrites {
                 .value("only_starts", Value.of(onlyStarts))
                 .text("update_state", update.map(AgentWrites::updateState).orElse(""))
                 .instant("health_at", now);
+        if (!healthy && !HealthTransition.matches(tree)) {
+            report().instant("fault_at", now).text("fault_cause", cause);
+        }
     }
 
     private static String updateState(UpdateAttempt update) {

@@ -38,6 +38,8 @@ final class ReportSql {
                                     new Column("healthy", "boolean"),
                                     new Column("health", "jsonb"),
                                     new Column("health_at", "timestamptz"),
+                                    new Column("fault_at", "timestamptz"),
+                                    new Column("fault_cause", "text"),
                                     new Column("update_state", "text"),
                                     new Column("effective_config_hash", "text"),
                                     new Column("effective_config_at", "timestamptz"),
@@ -55,6 +57,20 @@ final class ReportSql {
                     .toList();
 
     /**
+     * Whether the first new health of a connection is that of another collector process. The
+     * collector's {@code startTime} moves with every healthy status of a component, so the time at
+     * which its extensions started identifies the process too. An unhealthy report has no start
+     * time; after one, any other report counts.
+     */
+    private static final String NEW_PROCESS =
+            """
+            given.health IS NOT NULL AND agents.health_at < agents.connected_at
+              AND (NOT agents.healthy OR given.health -> 'startTime' IS DISTINCT FROM agents.health -> 'startTime')
+              AND (given.health #> '{components,extensions,statusTime}'
+                = agents.health #> '{components,extensions,statusTime}') IS NOT TRUE\
+            """;
+
+    /**
      * A report counts as heard at once, because the flush of those times passes over rows that are
      * being written. A bridge keeps no effective configuration, and a proof that comes alone is
      * stored only for the report that it was made from.
@@ -63,7 +79,8 @@ final class ReportSql {
             """
             UPDATE agents SET %1$s, last_seen_at = GREATEST(last_seen_at, given.updated_at),
               health_cause = CASE WHEN given.only_starts AND agents.health_cause <> ''
-                THEN agents.health_cause ELSE COALESCE(given.health_cause, agents.health_cause) END
+                THEN agents.health_cause ELSE COALESCE(given.health_cause, agents.health_cause) END,
+              process_changed_at = CASE WHEN %4$s THEN given.health_at ELSE agents.process_changed_at END
             FROM %2$s
             WHERE agents.id = given.id AND %3$s
               AND (given.effective_config_hash IS NULL OR agents.kind <> 'bridge')
@@ -82,7 +99,8 @@ final class ReportSql {
                                                             ", ",
                                                             "holder uuid, health_cause text, only_starts boolean, ",
                                                             ""))),
-                            AgentSql.HELD);
+                            AgentSql.HELD,
+                            NEW_PROCESS);
 
     private ReportSql() {}
 

@@ -168,7 +168,8 @@ public final class RolloutBodies {
                 counts(wave.counts()),
                 new RolloutThresholdDto(
                         wave.newFailures(),
-                        Threshold.allowed(view.policy().failureThreshold(), wave.counts().total())),
+                        Threshold.allowed(
+                                view.policy().failureThreshold(), wave.counts().eligible())),
                 waiting.map(RolloutBodies::waiting),
                 CheckBodies.of(view.rollout(), wave, declared.checks(), Optional.of(now)));
     }

@@ -45,6 +45,9 @@ final class AgentViewRow {
             a.remote_config_error AS a_config_error, a.remote_config_at AS a_config_at,
             a.healthy AS a_healthy, a.health ->> 'status' AS a_health_status,
             a.health ->> 'lastError' AS a_health_error, a.health_at AS a_health_at,
+            a.fault_cause AS a_fault_cause, a.fault_at AS a_fault_at,
+            CASE WHEN a.failed_config_hash IS NULL THEN '' ELSE a.failed_config_error END AS a_rejection,
+            a.long_gap_ended_at AS a_long_gap_ended_at, a.process_changed_at AS a_process_changed_at,
             CASE WHEN a.config_proof_offer = a.desired_config_hash
               AND a.config_proof_report = a.effective_config_hash THEN a.config_proof END AS a_proof,
             CASE WHEN a.config_proof = 'differs' THEN a.config_proof_paths::text END AS a_proof_paths,
@@ -91,7 +94,17 @@ final class AgentViewRow {
                         row.optionalInstant("a_health_at").flatMap(at -> health(row, at)),
                         row.optionalText("a_proof").map(result -> proof(row, result))),
                 new AgentView.Place(row.text("a_timezone"), row.text("a_site")),
-                updater);
+                updater,
+                history(row));
+    }
+
+    private static AgentView.History history(Row row) {
+        return new AgentView.History(
+                row.optionalInstant("a_fault_at")
+                        .map(at -> new AgentView.Fault(row.text("a_fault_cause"), at)),
+                row.text("a_rejection"),
+                row.optionalInstant("a_long_gap_ended_at"),
+                row.optionalInstant("a_process_changed_at"));
     }
 
     private static Reported.RemoteConfig config(Row row, Instant at) {

@@ -27,7 +27,8 @@ final class SharedValues {
                         running.health(),
                         of(running.proof())),
                 of(read.place()),
-                read.updater());
+                read.updater(),
+                read.history());
     }
 
     RolloutTarget target(RolloutTarget read) {

@@ -11,6 +11,18 @@ import org.junit.jupiter.api.Test;
 
 /** A column that the engine reads and the trigger does not know would hold up rollouts. */
 final class NewsColumnsPgTest {
+    /**
+     * Only the statements that set {@code failed_config_hash}, {@code health} or {@code
+     * connected_at} write these.
+     */
+    private static final List<String> WRITTEN_WITH_OTHERS =
+            List.of(
+                    "failed_config_error",
+                    "fault_at",
+                    "fault_cause",
+                    "process_changed_at",
+                    "long_gap_ended_at");
+
     @Test
     void whateverTheEngineReadsOfAnAgentMakesNews() {
         List<String> read =
@@ -18,6 +30,7 @@ final class NewsColumnsPgTest {
                         .matcher(AgentViewRow.COLUMNS)
                         .results()
                         .map(match -> match.group(1))
+                        .filter(column -> !WRITTEN_WITH_OTHERS.contains(column))
                         .toList();
         try (TestDatabase test = TestDatabase.create()) {
             List<String> watched =

@@ -30,6 +30,10 @@ final class Host {
     private boolean isAway;
     private Instant illUntil = Instant.MIN;
     private Instant differsSince = Instant.MAX;
+    private Instant faultAt = Instant.MIN;
+    private Instant interruptedAt = Instant.MIN;
+    private Instant disconnectedAt = Instant.MAX;
+    private boolean hasNewProcess;
 
     Host(World world, AgentId id, ConfigHash config, int offer) {
         this.world = world;
@@ -60,6 +64,16 @@ final class Host {
         return differsSince;
     }
 
+    /** When it last began to report an error, by the clock of its replica. */
+    Instant faultAt() {
+        return faultAt;
+    }
+
+    /** When it was last not healthy, or came back after a long time or with a new process. */
+    Instant interruptedAt() {
+        return interruptedAt;
+    }
+
     private void trouble(Duration time) {
         Instant until = world.now().plus(time);
         troubledUntil = until.isAfter(troubledUntil) ? until : troubledUntil;
@@ -87,6 +101,28 @@ final class Host {
                 });
     }
 
+    /** A proxy ends its connection; the collector runs on, and no target may suffer from it. */
+    void reconnect(Duration gap) {
+        if (connection.isEmpty()) {
+            return;
+        }
+        lose(DisconnectCause.NETWORK);
+        world.after(
+                gap,
+                () -> {
+                    connect();
+                    if (connection.isEmpty()) {
+                        trouble(Duration.ofMinutes(2));
+                    }
+                });
+    }
+
+    /** Its supervisor is killed, and starts a new collector. */
+    void restart(Duration gap) {
+        hasNewProcess = true;
+        leave(gap);
+    }
+
     /** Something is broken that has nothing to do with its configuration. */
     void fallIll(Duration time) {
         trouble(time);
@@ -109,6 +145,7 @@ final class Host {
     private void lose(DisconnectCause cause) {
         Instant at = connection.map(Replica::clock).orElse(world.now());
         connection = Optional.empty();
+        disconnectedAt = world.now();
         world.change(id, row -> row.with(row.agent().offline(cause, at)));
     }
 
@@ -122,7 +159,14 @@ final class Host {
             return;
         }
         Instant at = connection.get().clock();
-        world.change(id, row -> row.with(row.agent().online(at)));
+        // The clocks of two replicas differ by up to two seconds.
+        if (hasNewProcess || disconnectedAt.isBefore(world.now().minusSeconds(28))) {
+            interruptedAt = world.now();
+        }
+        boolean isNew = hasNewProcess;
+        hasNewProcess = false;
+        world.change(
+                id, row -> row.with(isNew ? row.agent().restarted(at) : row.agent().online(at)));
         report();
         listen();
     }
@@ -271,6 +315,16 @@ final class Host {
                 id,
                 row -> {
                     AgentRow next = row.told(config, status, offer, at).told(health(at));
+                    if (!health(at).healthy()) {
+                        interruptedAt = world.now();
+                    }
+                    if (!health(at).error().isEmpty()
+                            && !next.view()
+                                    .running()
+                                    .health()
+                                    .equals(row.view().running().health())) {
+                        faultAt = at;
+                    }
                     // Who says it again has not refused the attempt that was asked for meanwhile.
                     if (!next.view().wanted().failed().equals(row.view().wanted().failed())) {
                         next.view().wanted().failed().ifPresent(refused::add);

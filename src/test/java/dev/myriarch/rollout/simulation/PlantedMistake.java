@@ -6,6 +6,7 @@ import dev.myriarch.gitops.RolloutPolicy.FailureThreshold;
 import dev.myriarch.gitops.RolloutPolicy.Gates;
 import dev.myriarch.rollout.Agenda;
 import dev.myriarch.rollout.AgentView;
+import dev.myriarch.rollout.AgentView.History;
 import dev.myriarch.rollout.AgentView.Link;
 import dev.myriarch.rollout.AgentView.Place;
 import dev.myriarch.rollout.Change;
@@ -21,10 +22,14 @@ import dev.myriarch.rollout.PolicySnapshot.Windows;
 import dev.myriarch.rollout.Rollout;
 import dev.myriarch.rollout.RolloutChange;
 import dev.myriarch.rollout.RolloutView;
+import dev.myriarch.rollout.TargetCounts;
+import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.TargetView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Mistakes that somebody could make in the code that decides. Each hides a fact from it, or changes
@@ -102,20 +107,10 @@ enum PlantedMistake implements Mind {
             return Optional.of(
                     real instanceof RolloutChange.UpdateTarget(var target)
                             ? new RolloutChange.UpdateTarget(
-                                    target.with(target.state(), blameless(target.observations())))
+                                    target.with(
+                                            target.state(),
+                                            with(target.observations(), Observations.Before.WELL)))
                             : real);
-        }
-
-        private static Observations blameless(Observations real) {
-            return new Observations(
-                    real.wasHealthy(),
-                    real.isUnwell(),
-                    real.relapses(),
-                    Observations.Before.WELL,
-                    real.waitingSince(),
-                    real.returningSince(),
-                    real.asked(),
-                    real.deferral());
         }
     },
     SHORTENS_THE_HEALTH_WAIT {
@@ -164,6 +159,121 @@ enum PlantedMistake implements Mind {
                             link.since(),
                             link.cause().map(_ -> DisconnectCause.NETWORK)),
                     real.place());
+        }
+    },
+    SEES_ONLY_THE_LATEST_HEALTH {
+        @Override
+        AgentView agent(AgentView real) {
+            History history = real.history();
+            return with(
+                    real,
+                    new History(
+                            Optional.empty(),
+                            history.rejection(),
+                            history.longGapEndedAt(),
+                            history.processChangedAt()));
+        }
+    },
+    RESTARTS_THE_HEALTH_WAIT_WITH_EVERY_RECONNECT {
+        @Override
+        AgentView agent(AgentView real) {
+            History history = real.history();
+            return with(
+                    real,
+                    new History(
+                            history.fault(),
+                            history.rejection(),
+                            Optional.of(real.link().since()),
+                            history.processChangedAt()));
+        }
+    },
+    FAILS_A_TARGET_AT_THE_FIRST_GAP {
+        @Override
+        AgentView agent(AgentView real) {
+            Link link = real.link();
+            return link.online() || link.isLostByServer()
+                    ? real
+                    : with(
+                            real,
+                            new Link(false, link.since().minusSeconds(30), link.cause()),
+                            real.place());
+        }
+    },
+    PUTS_OFFLINE_AGENTS_INTO_EARLY_WAVES {
+        @Override
+        Candidate candidate(Candidate real) {
+            AgentView agent = real.agent();
+            return new Candidate(
+                    with(
+                            agent,
+                            new Link(true, agent.link().since(), Optional.empty()),
+                            agent.place()),
+                    real.hostName(),
+                    real.attributes(),
+                    real.latest());
+        }
+    },
+    WAITS_FOR_AGENTS_THAT_ARE_LONG_GONE {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            Timing timing = real.timing();
+            return with(
+                    real,
+                    real.maxConcurrent(),
+                    new Timing(
+                            timing.healthWait(),
+                            timing.applyTimeout(),
+                            timing.offlineGracePeriod().multipliedBy(2)),
+                    real.failureThreshold(),
+                    real.windows(),
+                    real.gates());
+        }
+    },
+    COUNTS_SKIPPED_AGENTS_IN_THE_THRESHOLD {
+        @Override
+        Rollout rollout(Rollout real) {
+            return withCounts(
+                    real,
+                    counts ->
+                            counts.of(TargetStatus.SUCCEEDED) == 0
+                                    ? counts
+                                    : plus(
+                                            counts,
+                                            TargetStatus.SUCCEEDED,
+                                            counts.of(TargetStatus.SKIPPED)));
+        }
+    },
+    TRUSTS_A_WAVE_WITHOUT_SUCCESS {
+        @Override
+        Rollout rollout(Rollout real) {
+            return withCounts(
+                    real,
+                    counts ->
+                            plus(
+                                    counts,
+                                    TargetStatus.SUCCEEDED,
+                                    counts.total() > 0 && counts.eligible() == 0 ? 1 : 0));
+        }
+    },
+    COMPLETES_WHEN_ONLY_UNHEALTHY_AGENTS_FAILED {
+        @Override
+        Rollout rollout(Rollout real) {
+            return withCounts(real, counts -> new TargetCounts(counts.byStatus(), -counts.total()));
+        }
+    },
+    EXCUSES_EVERY_REJECTION_OF_AN_UNHEALTHY_AGENT {
+        @Override
+        Optional<RolloutChange> change(RolloutChange real) {
+            return Optional.of(
+                    real instanceof RolloutChange.UpdateTarget(var target)
+                                    && target.observations().before() == Observations.Before.UNWELL
+                            ? new RolloutChange.UpdateTarget(
+                                    target.with(
+                                            target.state(),
+                                            with(
+                                                    target.observations(),
+                                                    Observations.Before.REJECTING)))
+                            : real);
         }
     },
     NEEDS_NO_APPROVAL {
@@ -361,7 +471,8 @@ enum PlantedMistake implements Mind {
                 real.wanted(),
                 real.running(),
                 place,
-                real.updater());
+                real.updater(),
+                real.history());
     }
 
     private static Rollout.Wave withoutApproval(Rollout.Wave real) {
@@ -375,5 +486,56 @@ enum PlantedMistake implements Mind {
                 real.finishedAt(),
                 real.counts(),
                 real.checks());
+    }
+
+    private static AgentView with(AgentView real, History history) {
+        return new AgentView(
+                real.id(),
+                real.fleet(),
+                real.link(),
+                real.wanted(),
+                real.running(),
+                real.place(),
+                real.updater(),
+                history);
+    }
+
+    private static Observations with(Observations real, Observations.Before before) {
+        return new Observations(
+                real.wasHealthy(),
+                real.isUnwell(),
+                real.relapses(),
+                before,
+                real.waitingSince(),
+                real.returningSince(),
+                real.asked(),
+                real.deferral());
+    }
+
+    private static TargetCounts plus(TargetCounts real, TargetStatus status, int targets) {
+        return real.plus(new TargetCounts(Map.of(status, targets), 0));
+    }
+
+    private static Rollout withCounts(Rollout real, UnaryOperator<TargetCounts> counts) {
+        return new Rollout(
+                real.id(),
+                real.change(),
+                real.request(),
+                real.policy(),
+                real.annotations(),
+                real.state(),
+                real.waves().stream()
+                        .map(wave ->
+                                new Rollout.Wave(
+                                        wave.name(),
+                                        wave.requireApproval(),
+                                        wave.status(),
+                                        wave.approval(),
+                                        wave.acknowledgedFailures(),
+                                        wave.startedAt(),
+                                        wave.finishedAt(),
+                                        counts.apply(wave.counts()),
+                                        wave.checks()))
+                        .toList());
     }
 }

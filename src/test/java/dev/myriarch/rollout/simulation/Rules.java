@@ -48,12 +48,21 @@ final class Rules {
     /** Agents that were unhealthy when they were offered something the last time. */
     private final Set<AgentId> ill = new HashSet<>();
 
+    /** Agents that had rejected their configuration when they were last offered another. */
+    private final Set<AgentId> rejecting = new HashSet<>();
+
+    private final VerdictRules verdicts = new VerdictRules();
+
     Rules(World world) {
         this.world = world;
     }
 
     void forgive(AgentId agent) {
         moved.put(agent, world.now().plusSeconds(2));
+    }
+
+    boolean hadRejected(AgentId agent) {
+        return rejecting.contains(agent);
     }
 
     boolean hasMoved(AgentId agent) {
@@ -64,7 +73,7 @@ final class Rules {
      * Whether a target failed as its agent did before, and no rollout can have harmed the agent.
      */
     boolean wasIllAnyway(RolloutId rollout, RolloutTarget target) {
-        Set<String> illness = Set.of("config_failed", "unhealthy", "crash_loop", "apply_timeout");
+        Set<String> illness = Set.of("unhealthy", "crash_loop", "apply_timeout");
         return ill.contains(target.agent())
                 && target.state().attempt() == 1
                 && target.observations().returningSince().isEmpty()
@@ -82,13 +91,15 @@ final class Rules {
         for (Change change : decision.changes()) {
             switch (change) {
                 case Change.Create create ->
-                        WaveRules.checkPartition(create, world.store().policy(create.rollout()));
+                        WaveRules.checkPartition(
+                                create, world.store().policy(create.rollout()), world);
                 case Change.OfRollout of -> {
                     KeptRollout before = world.store().find(of.rollout()).orElseThrow();
                     KeptRollout after =
                             Optional.ofNullable(written.rollouts().get(of.rollout())).orElseThrow();
                     checkStatus(before.rollout(), after.rollout(), event);
                     WaveRules.checkWaves(before, after);
+                    verdicts.check(before, after, world.store().policy(after.rollout()), event);
                     world.telemetry()
                             .check(
                                     before,
@@ -177,6 +188,14 @@ final class Rules {
                         .filter(health -> !health.error().isEmpty())
                         .filter(health -> health.at().isBefore(world.now().minusSeconds(2)))
                         .isPresent();
+        if (world.store()
+                .agent(offer.agent())
+                .flatMap(row -> row.view().wanted().failed())
+                .isPresent()) {
+            rejecting.add(offer.agent());
+        } else {
+            rejecting.remove(offer.agent());
+        }
         if (isIll) {
             ill.add(offer.agent());
         } else {
@@ -229,6 +248,7 @@ final class Rules {
         if (view.rollout().state().status() == RolloutStatus.FAILED) {
             return;
         }
+        VerdictRules.checkGoneAgentsAreSkipped(view, now);
         if (wake.isEmpty()) {
             RolloutWaiting waiting = RolloutWaiting.of(view, now);
             unless(

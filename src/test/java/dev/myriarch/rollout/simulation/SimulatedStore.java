@@ -9,7 +9,6 @@ import dev.myriarch.rollout.KeptRollout;
 import dev.myriarch.rollout.PolicySnapshot;
 import dev.myriarch.rollout.Rollout;
 import dev.myriarch.rollout.RolloutId;
-import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.RolloutView;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -112,15 +112,9 @@ final class SimulatedStore {
                 .filter(kept -> kept.rollout().change().fleet().equals(fleet))
                 .findFirst()
                 .map(kept -> {
-                    boolean isPaused = kept.rollout().state().status() == RolloutStatus.PAUSED;
+                    Set<TargetStatus> unsettled = kept.rollout().unsettled();
                     return view(
-                            kept,
-                            around,
-                            target ->
-                                    target.state().status().isOpen()
-                                            || (isPaused
-                                                    && target.state().status()
-                                                            == TargetStatus.FAILED));
+                            kept, around, target -> unsettled.contains(target.state().status()));
                 });
     }
 

@@ -26,6 +26,7 @@ final class Simulation {
     private Instant end = Instant.MAX;
     private boolean isOver;
     private long restingSince = -1;
+    private int restingRounds;
 
     private Simulation(World world) {
         this.world = world;
@@ -89,7 +90,10 @@ final class Simulation {
     private void tidy() {
         List<KeptRollout> live = world.store().live();
         // The planner also looks without an event, and may find agents that missed the last one.
-        isOver = live.isEmpty() && restingSince == world.store().writes();
+        // Twice, because a plan that is still under way keeps the next one from starting.
+        restingRounds =
+                live.isEmpty() && restingSince == world.store().writes() ? restingRounds + 1 : 0;
+        isOver = restingRounds == 2;
         restingSince = world.store().writes();
         world.stir();
         live.forEach(kept -> {

@@ -4,7 +4,6 @@ import static dev.myriarch.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
-import dev.myriarch.gitops.RolloutPolicy.FailureThreshold;
 import dev.myriarch.rollout.AgentView;
 import dev.myriarch.rollout.EngineEvent;
 import dev.myriarch.rollout.KeptRollout;
@@ -62,6 +61,7 @@ final class TargetRules {
                     TargetStatus was = from.state().status();
                     TargetStatus is = to.state().status();
                     if (was == is) {
+                        checkHealthWait(from, to);
                         return;
                     }
                     if (!was.isOpen()) {
@@ -79,6 +79,20 @@ final class TargetRules {
                         case PENDING, WAITING_WINDOW, CANCELLED, ROLLED_BACK -> {}
                     }
                 });
+    }
+
+    /** A short gap of the connection is no reason to begin the health wait again. */
+    private void checkHealthWait(RolloutTarget from, RolloutTarget to) {
+        if (to.state().status() != TargetStatus.VERIFYING
+                || from.state().verifiedAt().equals(to.state().verifiedAt())
+                || from.observations().isUnwell()
+                || isJustDeleted(to)) {
+            return;
+        }
+        Instant since = from.state().verifiedAt().orElseThrow().minus(BLINK);
+        unless(
+                world.host(to.agent()).interruptedAt().isAfter(since),
+                "a health wait begins again although the collector ran on");
     }
 
     private void checkFinal(RolloutTarget from, RolloutTarget to) {
@@ -144,7 +158,7 @@ final class TargetRules {
         for (Rollout.Wave wave : rollout.waves()) {
             int failed = wave.counts().of(TargetStatus.FAILED) - wave.acknowledgedFailures();
             unless(
-                    !isTooMany(policy.failureThreshold(), failed, wave.counts().total()),
+                    !VerdictRules.isTooMany(policy.failureThreshold(), wave),
                     "a target starts after %d failures in the wave %s",
                     failed,
                     wave.name());
@@ -159,14 +173,6 @@ final class TargetRules {
                         .filter(row -> row.view().place().site().equals(site))
                         .count();
         unless(running <= limit, "%d targets of the site %s run", running, site);
-    }
-
-    private static boolean isTooMany(FailureThreshold threshold, int failed, int all) {
-        boolean byNumber = threshold.maxFailed() > 0 && failed >= threshold.maxFailed();
-        boolean byShare =
-                threshold.maxFailedPercent() > 0
-                        && 100.0 * failed / all >= threshold.maxFailedPercent();
-        return failed > 0 && (byNumber || byShare);
     }
 
     private void checkSuccess(RolloutTarget target) {
@@ -186,6 +192,11 @@ final class TargetRules {
                                 !health.healthy() && health.at().isBefore(at.minus(BLINK)))
                         .isEmpty();
         unless(isWell, "a target succeeds with an unhealthy agent: %s", agent.running());
+        Instant fault = world.host(target.agent()).faultAt();
+        unless(
+                !fault.isAfter(since) || fault.isAfter(at.minus(BLINK)),
+                "a target succeeds although its agent was unhealthy at %s",
+                fault);
         boolean hasIt =
                 agent.running()
                         .config()
@@ -244,5 +255,13 @@ final class TargetRules {
                                 .filter(view -> view.link().since().plus(World.GRACE).isAfter(at))
                                 .isPresent();
         unless(!mayReturn, "a target is skipped because a replica ended");
+        boolean isExcusedRejection =
+                target.wasUnhealthyBefore()
+                        && !wasGoingBack
+                        && target.state().message().contains("the agent rejected");
+        unless(
+                !isExcusedRejection || world.rules().hadRejected(target.agent()),
+                "an agent's first rejection does not count: %s",
+                target.state());
     }
 }

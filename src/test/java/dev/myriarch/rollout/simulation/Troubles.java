@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /** What people, hosts and machines do to a cluster at random. Confined to one run. */
 final class Troubles {
+    private static final int MAX_HOSTS = 16;
+    private static final Duration FOR_GOOD = Duration.ofDays(365);
+
     private final World world;
 
     Troubles(World world) {
@@ -33,6 +36,7 @@ final class Troubles {
                 pause(chance),
                 () -> {
                     happen(chance);
+                    comeAndGo(Chance.of(world.seed(), 2000 + index));
                     begin(index + 1, count, last);
                 });
     }
@@ -66,6 +70,27 @@ final class Troubles {
             world.addAgent(chance);
         } else {
             disturb(chance);
+        }
+    }
+
+    /** What happens to agents in Kubernetes and behind a load balancer. */
+    private void comeAndGo(Chance chance) {
+        int kind = chance.below(100);
+        List<Host> hosts = world.hosts();
+        for (Host host : hosts) {
+            if (kind < 3 && hosts.size() < MAX_HOSTS && chance.percent(50)) {
+                // A pod is replaced: the old one stays in the list of agents.
+                host.leave(FOR_GOOD);
+                world.addAgent(chance);
+            } else if (kind == 3) {
+                host.leave(chance.upTo(Duration.ofHours(3)));
+            } else if (kind >= 4 && kind < 12) {
+                host.reconnect(chance.upTo(Duration.ofSeconds(20)));
+            } else if (kind >= 12 && kind < 18 && chance.percent(30)) {
+                host.fallIll(chance.upTo(Duration.ofMillis(200)));
+            } else if (kind >= 18 && kind < 22 && chance.percent(30)) {
+                host.restart(chance.upTo(Duration.ofSeconds(20)));
+            }
         }
     }
 

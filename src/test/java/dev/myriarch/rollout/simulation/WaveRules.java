@@ -3,6 +3,7 @@ package dev.myriarch.rollout.simulation;
 import static dev.myriarch.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.gitops.RolloutPolicy.Wave;
+import dev.myriarch.rollout.AgentView;
 import dev.myriarch.rollout.Change;
 import dev.myriarch.rollout.KeptRollout;
 import dev.myriarch.rollout.PolicySnapshot;
@@ -11,40 +12,62 @@ import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.TargetCounts;
 import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.WaveStatus;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Each target has its wave for good, and waves begin one after the other. */
 final class WaveRules {
     private WaveRules() {}
 
-    static void checkPartition(Change.Create create, PolicySnapshot policy) {
+    static void checkPartition(Change.Create create, PolicySnapshot policy, World world) {
         List<RolloutTarget> targets = create.targets();
         long agents = targets.stream().map(RolloutTarget::agent).distinct().count();
         unless(agents == targets.size() && agents > 0, "an agent has two targets, or none has one");
+        List<AgentView.Link> links =
+                targets.stream()
+                        .flatMap(target -> world.store().agent(target.agent()).stream())
+                        .map(row -> row.view().link())
+                        .toList();
+        Instant read = create.rollout().request().createdAt().minusSeconds(2);
+        if (links.size() < agents || links.stream().anyMatch(link -> link.since().isAfter(read))) {
+            // The planner may have read these agents in another state.
+            return;
+        }
+        List<RolloutTarget> present =
+                IntStream.range(0, targets.size())
+                        .filter(each ->
+                                links.get(each).online() || links.get(each).isLostByServer())
+                        .mapToObj(targets::get)
+                        .toList();
+        if (!present.isEmpty()) {
+            checkShares(present, policy);
+        }
+    }
+
+    /**
+     * @param targets those whose agents can try the change
+     */
+    private static void checkShares(List<RolloutTarget> targets, PolicySnapshot policy) {
+        int agents = targets.size();
+        long chosen =
+                targets.stream()
+                        .filter(target -> policy.waves().get(target.wave()).selector().isPresent())
+                        .count();
         for (int index = 0; index < policy.waves().size(); index++) {
             Wave wave = policy.waves().get(index);
             int last = index;
-            if (wave.selector().isEmpty()) {
-                long reached = targets.stream().filter(target -> target.wave() <= last).count();
-                long chosen =
-                        targets.stream()
-                                .filter(target ->
-                                        policy.waves().get(target.wave()).selector().isPresent())
-                                .count();
-                long share =
-                        wave.count()
-                                .map(count -> Math.min(count, agents))
-                                .orElseGet(() ->
-                                        (long)
-                                                Math.ceil(
-                                                        wave.percent().orElse(0) * agents / 100.0));
-                unless(
-                        reached == Math.max(share, chosen),
-                        "%d of %d agents are in the waves up to %s",
-                        reached,
-                        agents,
-                        wave);
-            }
+            long reached = targets.stream().filter(target -> target.wave() <= last).count();
+            int share =
+                    wave.count()
+                            .map(count -> Math.min(count, agents))
+                            .orElse((int) Math.ceil(wave.percent().orElse(0) * agents / 100.0));
+            unless(
+                    wave.selector().isPresent() || reached == Math.max(share, chosen),
+                    "%d of %d connected agents are in the waves up to %s",
+                    reached,
+                    agents,
+                    wave);
         }
     }
 
@@ -61,7 +84,7 @@ final class WaveRules {
                     wave.status() == WaveStatus.RUNNING
                             && wave.startedAt().isPresent()
                             && before.rollout().waves().get(index).startedAt().isEmpty();
-            if (begins) {
+            if (begins && open(wave.counts()) > 0) {
                 checkBegin(waves, index);
             }
         }
@@ -78,8 +101,8 @@ final class WaveRules {
         unless(
                 before.isEmpty()
                         || wave.approval().isPresent()
-                        || !isUnproven(before.getLast().counts()),
-                "the wave %s began although only unhealthy agents had tried the change",
+                        || before.getLast().counts().of(TargetStatus.SUCCEEDED) > 0,
+                "the wave %s began although no agent had succeeded in the wave before",
                 wave.name());
         int open = waves.subList(0, index).stream().mapToInt(each -> open(each.counts())).sum();
         unless(open == 0, "the wave %s began while %d targets were open", wave.name(), open);
@@ -91,11 +114,6 @@ final class WaveRules {
                 || (index > 0
                         && waves.get(index - 1).status() == WaveStatus.SKIPPED
                         && needsApproval(waves, index - 1));
-    }
-
-    private static boolean isUnproven(TargetCounts counts) {
-        return counts.unhealthyBefore() > 0
-                && counts.of(TargetStatus.SUCCEEDED) + counts.of(TargetStatus.FAILED) == 0;
     }
 
     private static int open(TargetCounts counts) {
