@@ -64,11 +64,7 @@ final class ReplicasCapability implements Capability {
                 jobs.start(Job.everywhere("heartbeat", pause, this::heartbeat));
         core.leadership().onChange(heartbeat::runNow);
         jobs.start(Job.everywhere("clock", pause, core.cluster().adjustClock()::run));
-        jobs.start(
-                Job.everywhere(
-                        "watch-replicas",
-                        interval,
-                        () -> watch.look(replicas.heartbeats(), System.nanoTime())));
+        jobs.start(Job.everywhere("watch-replicas", interval, this::watchReplicas));
         jobs.start(Job.onLeader("reap-replicas", interval, this::reap));
         jobs.start(Job.onLeader("sweep-agents", SWEEP, this::sweep));
         components.add(
@@ -83,6 +79,12 @@ final class ReplicasCapability implements Capability {
                                         jobs.retryFailed();
                                     }
                                 }));
+    }
+
+    private void watchReplicas() {
+        Map<String, Instant> heartbeats = replicas.heartbeats();
+        watch.look(heartbeats, System.nanoTime());
+        opamp.onlyReplica(heartbeats.size() <= 1);
     }
 
     private void heartbeat() {

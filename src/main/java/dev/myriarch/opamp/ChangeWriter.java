@@ -19,6 +19,7 @@ final class ChangeWriter {
     private final AgentStore store;
     private final Transactions<OpampPorts.Audited> audited;
     private final String replica;
+    private volatile boolean onlyReplica;
 
     ChangeWriter(AgentStore store, Transactions<OpampPorts.Audited> audited, String replica) {
         this.store = store;
@@ -36,7 +37,11 @@ final class ChangeWriter {
 
     /** Of a message that comes over this session. */
     Origin origin(AgentSession session) {
-        return new Origin(session.peer(), replica, session.connection());
+        return new Origin(session.peer(), replica, session.connection(), onlyReplica);
+    }
+
+    void onlyReplica(boolean isOnly) {
+        onlyReplica = isOnly;
     }
 
     /** The agent belongs to this connection now; false when it has no row yet. */

@@ -11,15 +11,17 @@ import java.util.Optional;
 
 /** Decides what a message changes. */
 final class MessageDecider {
-    /** Between two full states that a polling agent is asked for because of gaps. */
+    /** Between two requests for the full state because of gaps that other replicas may explain. */
     static final Duration GAP_PAUSE = Duration.ofMinutes(5);
 
     private MessageDecider() {}
 
     static MessageDecision decide(
             SessionState state, AgentMessage message, Origin origin, Instant now) {
-        boolean fullState = needsFullState(state, message, now);
-        SessionState heard = state.withSequence(message.sequence()).withFullStateWanted(false);
+        SessionState checked =
+                hasGap(state, message) ? state.withAsked(state.asked().withGap()) : state;
+        boolean fullState = needsFullState(checked, message, origin, now);
+        SessionState heard = checked.withSequence(message.sequence()).withFullStateWanted(false);
         DecisionDraft draft = new DecisionDraft(heard, message, origin, now);
         RestartDecider.giveUp(draft);
         AgentMessage.Report report = message.report();
@@ -52,37 +54,40 @@ final class MessageDecider {
      * first of a connection: a client that reconnects says next to nothing. A gap means that
      * something was lost, whatever the message holds.
      */
-    private static boolean needsFullState(SessionState state, AgentMessage message, Instant now) {
+    private static boolean needsFullState(
+            SessionState state, AgentMessage message, Origin origin, Instant now) {
         if (message.disconnects()) {
             return false;
         }
         boolean first = state.lastSequence().isEmpty();
         boolean described = message.report().description().isPresent();
         return state.asked().fullStateWanted()
-                || isGap(state, message.sequence(), now)
+                || isGapDue(state, message, origin, now)
                 || (!described && (first || !state.agent().stored()));
     }
 
+    private static boolean hasGap(SessionState state, AgentMessage message) {
+        return state.lastSequence().isPresent()
+                && message.sequence() != state.lastSequence().getAsLong() + 1;
+    }
+
     /**
-     * Numbers that a polling agent skips may have gone to another replica, and it repeats what got
-     * no answer. So its gaps count once in a while only, unless the numbers go back.
+     * With several replicas, the polls that are missing here usually went to another one. The full
+     * state is itself a poll, so requesting it at every such gap would never end. There the request
+     * waits for {@link #GAP_PAUSE} after the previous one, unless the numbers go back.
      */
-    private static boolean isGap(SessionState state, long sequence, Instant now) {
-        if (state.lastSequence().isEmpty()) {
+    private static boolean isGapDue(
+            SessionState state, AgentMessage message, Origin origin, Instant now) {
+        if (!state.asked().gapPending()) {
             return false;
         }
-        long last = state.lastSequence().getAsLong();
-        if (sequence == last + 1) {
-            return false;
-        }
-        if (state.transport() == Transport.WEBSOCKET || Long.compareUnsigned(sequence, last) < 0) {
-            return true;
-        }
-        return sequence != last
-                && state.asked()
-                        .fullStateAt()
-                        .map(at -> !now.isBefore(at.plus(GAP_PAUSE)))
-                        .orElse(true);
+        return state.transport() == Transport.WEBSOCKET
+                || origin.onlyReplica()
+                || (hasGap(state, message)
+                        && Long.compareUnsigned(
+                                        message.sequence(), state.lastSequence().orElseThrow())
+                                < 0)
+                || state.asked().gapAt().map(at -> !now.isBefore(at.plus(GAP_PAUSE))).orElse(true);
     }
 
     /** Whether a fleet is looked for. */

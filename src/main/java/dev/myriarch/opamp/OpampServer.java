@@ -109,6 +109,11 @@ public final class OpampServer implements AutoCloseable {
         manager.flushEvents();
     }
 
+    /** Whether no other replica runs. Until the first call, the server assumes that others do. */
+    public void onlyReplica(boolean isOnly) {
+        manager.onlyReplica(isOnly);
+    }
+
     /** Sends every agent what was held back while changes were stopped. */
     public void resume() {
         // Pushes queue up, and a heartbeat that comes first must not be answered with a dropped

@@ -12,8 +12,9 @@ import java.util.UUID;
  *
  * @param replica that the agent is connected to
  * @param connection that the agent belongs to, as in {@link AgentWrite.Online}
+ * @param onlyReplica no other replica runs, so this one receives every message of the agent
  */
-record Origin(Peer peer, String replica, Optional<UUID> connection) {
+record Origin(Peer peer, String replica, Optional<UUID> connection, boolean onlyReplica) {
     AgentWrite.Online online() {
         return new AgentWrite.Online(
                 replica, peer.transport().text(), peer.remoteAddress(), connection);

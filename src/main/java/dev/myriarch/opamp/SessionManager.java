@@ -449,6 +449,10 @@ final class SessionManager {
         presence.flushEvents();
     }
 
+    void onlyReplica(boolean isOnly) {
+        writer.onlyReplica(isOnly);
+    }
+
     /** Writes everything that is collected in memory. */
     void flushAll() {
         presence.flushAll();

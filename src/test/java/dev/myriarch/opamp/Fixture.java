@@ -41,7 +41,8 @@ final class Fixture {
                             Transport.WEBSOCKET,
                             Optional.empty()),
                     "replica-1",
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
 
     private Fixture() {}
 

@@ -13,12 +13,13 @@ import org.junit.jupiter.api.Test;
 class SequenceTest {
     private static final KnownAgent AGENT = Fixture.collector(Optional.empty(), Optional.empty());
 
+    private Origin origin = Fixture.ORIGIN;
     private Instant now = Fixture.NOW;
     private SessionState state = Fixture.session(AGENT);
 
     private boolean asksForEverything(long sequence) {
         MessageDecision decision =
-                MessageDecider.decide(state, Fixture.heartbeat(sequence), Fixture.ORIGIN, now);
+                MessageDecider.decide(state, Fixture.heartbeat(sequence), origin, now);
         state = decision.state();
         return decision.requestFullState();
     }
@@ -46,11 +47,32 @@ class SequenceTest {
     }
 
     @Test
-    void aPollThatIsRepeatedLostNothing() {
+    void onTheOnlyReplicaEveryGapOfAPollingAgentCounts() {
         state = Fixture.pooled(AGENT);
+        origin = new Origin(origin.peer(), origin.replica(), origin.connection(), true);
+        for (long sequence : new long[] {9, 11, 11, 20, 3}) {
+            assertThat(asksForEverything(sequence)).as("%d", sequence).isTrue();
+        }
+        assertThat(asksForEverything(4)).isFalse();
+    }
+
+    @Test
+    void theFirstGapCountsRightAfterAnotherRequestForTheFullState() {
+        state = Fixture.pooled(AGENT).askingForFullState(now);
         assertThat(asksForEverything(8)).isFalse();
-        assertThat(asksForEverything(8)).isFalse();
-        assertThat(asksForEverything(9)).isFalse();
+        assertThat(asksForEverything(12)).isTrue();
+    }
+
+    @Test
+    void aGapDuringThePauseIsRequestedAfterIt() {
+        state = Fixture.pooled(AGENT);
+        assertThat(asksForEverything(9)).isTrue();
+        assertThat(asksForEverything(11)).isFalse();
+        assertThat(asksForEverything(12)).isFalse();
+        now = now.plus(MessageDecider.GAP_PAUSE);
+        assertThat(asksForEverything(13)).isTrue();
+        now = now.plus(MessageDecider.GAP_PAUSE);
+        assertThat(asksForEverything(14)).isFalse();
     }
 
     @Test
