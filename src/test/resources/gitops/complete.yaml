@@ -103,6 +103,7 @@ spec:
   failureThreshold: {maxFailed: 3, maxFailedPercent: 10}
   requireRunningProof: false
   onFailure: rollback
+  joining: waves
   timezoneAttribute: zone
   defaultTimezone: Europe/Berlin
   maintenanceWindows:

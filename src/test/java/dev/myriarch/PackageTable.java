@@ -128,6 +128,7 @@ final class PackageTable {
                         "assignment",
                         "agent: hashes and assignments are columns of the agent",
                         "agent.pg: events of a change, written with it",
+                        "gitops: the files of a fleet's last good revision",
                         "blueprint: names the components of a configuration",
                         "db: its SQL"),
                 core(

@@ -30,6 +30,9 @@ public enum AgentEventType {
     ASSIGNMENT_FAILED(
             "No configuration could be rendered for the agent; it keeps the one that it has.",
             Severity.ERROR),
+    CONFIG_WITHHELD(
+            "The agent entered a fleet and is not offered the active revision's configuration yet; the message says why, and what it gets instead.",
+            Severity.WARNING),
     CONFIG_OFFERED(
             "The server offered a configuration; a warning if it is a repeat offer because the agent never finished applying it.",
             Severity.INFO,

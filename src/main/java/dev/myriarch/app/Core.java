@@ -2,7 +2,9 @@ package dev.myriarch.app;
 
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.assignment.AssignmentService;
+import dev.myriarch.assignment.Baselines;
 import dev.myriarch.assignment.RevisionLosses;
+import dev.myriarch.assignment.pg.BaselineStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.base.Tracer;
 import dev.myriarch.base.Transactions;
@@ -57,6 +59,7 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
             RepositorySource source,
             ActiveSnapshot snapshot,
             AssignmentService assignment,
+            Baselines baselines,
             GitopsSyncer syncer,
             RenderingTurns renderings) {}
 
@@ -91,13 +94,16 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
         components.add("snapshot", snapshot.follow(bus));
         Versions versions = versions(ground, stores, snapshot);
         components.add("version targets", versions.targets().follow(bus));
+        Baselines baselines = new Baselines(new BaselineStorePg(ground.database()), clock);
+        components.add("baselines", baselines.follow(bus));
         AssignmentService assignment =
                 new AssignmentService(
                         snapshot,
                         new AssignmentService.Stores(
                                 stores.inventory().agents(),
                                 stores.repository().assignments(),
-                                stores.repository().rendered()),
+                                stores.repository().rendered(),
+                                baselines),
                         versions.targets()::version,
                         bus,
                         clock,
@@ -121,7 +127,8 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
         return new Core(
                 ground,
                 stores,
-                new Repository(source, snapshot, assignment, syncer, new RenderingTurns(clock)),
+                new Repository(
+                        source, snapshot, assignment, baselines, syncer, new RenderingTurns(clock)),
                 versions,
                 tracer);
     }

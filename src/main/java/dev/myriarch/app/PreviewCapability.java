@@ -27,7 +27,11 @@ final class PreviewCapability implements Capability {
         Previewer previewer =
                 new Previewer(
                         core.repository().snapshot()::current,
-                        new Rehearsal(agents, assignments, core.versions().targets()::version),
+                        new Rehearsal(
+                                agents,
+                                assignments,
+                                core.repository().baselines(),
+                                core.versions().targets()::version),
                         new Previewer.Rollouts(
                                 new RolloutViewsPg(core.database()),
                                 new RolloutStorePg(core.database()),

@@ -5,6 +5,8 @@ import dev.myriarch.artifact.PackageOffers;
 import dev.myriarch.artifact.Preparation;
 import dev.myriarch.artifact.Relays;
 import dev.myriarch.artifact.pg.PackageOfferStorePg;
+import dev.myriarch.assignment.BaselineKeeper;
+import dev.myriarch.assignment.StoppedChanges;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.audit.pg.DistinctAuditLogPg;
 import dev.myriarch.auth.pg.PrincipalNamesPg;
@@ -23,6 +25,7 @@ import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.RolloutSummaryDto;
 import dev.myriarch.gen.RolloutTargetDto;
 import dev.myriarch.gitops.Fleet;
+import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.gitops.api.FleetHandlers;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.redaction.SecretRedactor;
@@ -76,6 +79,7 @@ final class RolloutCapability implements Capability {
     private final PolicyHandlers policies;
     private final WindowHandlers windows;
     private final VersionParts versions;
+    private final BaselineKeeper baselines;
     private final RolloutRunner runner;
     private final RolloutRounds rounds;
     private final RolloutGauges gauges;
@@ -124,6 +128,7 @@ final class RolloutCapability implements Capability {
                                 core.stores().repository().rendered()::find,
                                 this::answered,
                                 core.clock()));
+        this.baselines = new BaselineKeeper(core.repository().baselines());
         this.runner =
                 new RolloutRunner(
                         core.repository().snapshot(),
@@ -138,7 +143,11 @@ final class RolloutCapability implements Capability {
                                                                 database, core.clock())),
                                         core.metrics()),
                                 rollouts,
-                                new CommitAuthorsPg(core.database())),
+                                new CommitAuthorsPg(core.database()),
+                                new StoppedChanges(
+                                                core.stores().inventory().agents(),
+                                                core.repository().baselines())
+                                        ::among),
                         core.bus(),
                         core.clock(),
                         () -> around(true),
@@ -226,11 +235,19 @@ final class RolloutCapability implements Capability {
      * only some of them, and those that come later join the last wave.
      */
     private void plan() {
-        if (!core.repository().syncer().isFollowed()) {
+        // Read first: the keeper refuses a revision that was replaced before the check.
+        Optional<Snapshot> active = core.repository().snapshot().current();
+        if (active.isEmpty() || !core.repository().syncer().isFollowed()) {
             return;
         }
         try {
-            Span.run("rollouts.plan.configurations", runner::plan);
+            Span.run(
+                    "rollouts.plan.configurations",
+                    () -> {
+                        if (baselines.update(active.get())) {
+                            runner.plan();
+                        }
+                    });
         } finally {
             if (!readOnly.isOn()) {
                 Span.run("rollouts.plan.versions", versions::plan);

@@ -2,6 +2,7 @@ package dev.myriarch.assignment;
 
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.Assignment;
+import dev.myriarch.assignment.RenderedConfigStore.RenderedConfig;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.blueprint.ComponentSet;
 import dev.myriarch.blueprint.RenderRequest;
@@ -11,9 +12,11 @@ import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.gitops.Fleet;
 import dev.myriarch.gitops.FleetMatcher;
 import dev.myriarch.gitops.Snapshot;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Which fleet and which configuration an agent gets. Pure. */
 public final class AssignmentDecider {
@@ -34,22 +37,35 @@ public final class AssignmentDecider {
     }
 
     /**
-     * @param rendering what has to be stored before the change is
+     * @param renderings what has to be stored before the change is
+     * @param withheld why an agent that enters a fleet is not offered its assigned configuration;
+     *     empty when it is
      */
     public record Decision(
             Result result,
             AssignmentChange change,
-            Optional<RenderedConfigStore.RenderedConfig> rendering) {}
+            List<RenderedConfig> renderings,
+            String withheld) {
+        public Decision {
+            renderings = List.copyOf(renderings);
+        }
+
+        Decision(Result result, AssignmentChange change) {
+            this(result, change, List.of(), "");
+        }
+    }
 
     /**
      * @param components what the agent's collector contains, when it is known
      * @param versions the target version of a fleet, which Git alone does not know
+     * @param history asked only about an agent that enters a fleet
      */
     public static Decision decide(
             Snapshot snapshot,
             Agent agent,
             Optional<ComponentSet> components,
-            Function<Fleet, Optional<SemanticVersion>> versions) {
+            Function<Fleet, Optional<SemanticVersion>> versions,
+            History history) {
         AgentFacts facts = AgentFacts.of(snapshot, agent);
         Map<String, String> labels = facts.labels();
         Outcome unassigned = Outcome.unassigned(agent.assignment(), labels);
@@ -67,7 +83,8 @@ public final class AssignmentDecider {
                         : member(
                                 new Membership(
                                         snapshot, fleet, agent, labels, versions.apply(fleet)),
-                                facts.context(components));
+                                facts.context(components),
+                                new Entrant(snapshot, fleet, agent, components, history));
             }
         };
     }
@@ -88,7 +105,7 @@ public final class AssignmentDecider {
                             before.desiredFleet(),
                             Optional.empty(),
                             error);
-            return new Decision(result, change, Optional.empty());
+            return new Decision(result, change);
         }
     }
 
@@ -102,7 +119,7 @@ public final class AssignmentDecider {
                         Optional.empty(),
                         Optional.empty(),
                         reason);
-        return new Decision(Result.BRIDGE_LOCKED, change, Optional.empty());
+        return new Decision(Result.BRIDGE_LOCKED, change);
     }
 
     private record Membership(
@@ -130,48 +147,47 @@ public final class AssignmentDecider {
                     targetVersion(),
                     error);
         }
-
-        /**
-         * An agent's first configuration, and its first in a new fleet, are offered at once; later
-         * configurations come by rollout. An agent counts as moved while its offered configuration
-         * belongs to another fleet, even if errors came in between.
-         */
-        AssignmentChange gets(ConfigHash assigned) {
-            Assignment before = agent.assignment();
-            Optional<ConfigHash> rendered = Optional.of(assigned);
-            boolean atOnce = !before.desiredFleet().equals(Optional.of(fleet.name()));
-            return atOnce
-                    ? new AssignmentChange(
-                            labels,
-                            Optional.of(fleet.name()),
-                            rendered,
-                            rendered,
-                            targetVersion(),
-                            "")
-                    : keeps(rendered, "");
-        }
     }
 
-    private static Decision member(Membership member, RenderRequest.AgentContext context) {
+    private static Decision member(
+            Membership member, RenderRequest.AgentContext context, Entrant entrant) {
         Assignment before = member.agent().assignment();
         return switch (member.snapshot().render(member.fleet(), context)) {
             case RenderResult.Failed failed ->
                     new Decision(
-                            Result.RENDER_ERROR,
-                            member.keeps(before.assigned(), failed.summary()),
-                            Optional.empty());
+                            Result.RENDER_ERROR, member.keeps(before.assigned(), failed.summary()));
             case RenderResult.Rendered rendered ->
-                    new Decision(
-                            Result.ASSIGNED,
-                            member.gets(rendered.hash()),
-                            Optional.of(
-                                    new RenderedConfigStore.RenderedConfig(
-                                            rendered.hash(),
-                                            rendered.body(),
-                                            member.fleet().name(),
-                                            member.fleet().blueprint(),
-                                            member.snapshot().revision(),
-                                            rendered.layers())));
+                    assigned(
+                            member,
+                            RenderedConfig.of(
+                                    rendered, member.fleet(), member.snapshot().revision()),
+                            entrant);
         };
+    }
+
+    /**
+     * A member's configuration changes by rollout. An agent is still entering while its offered
+     * configuration belongs to another fleet, even if errors came in between.
+     */
+    private static Decision assigned(Membership member, RenderedConfig rendered, Entrant entrant) {
+        Optional<String> fleet = Optional.of(member.fleet().name());
+        Optional<ConfigHash> assigned = Optional.of(rendered.hash());
+        Entrant.Offer offer =
+                member.agent().assignment().desiredFleet().equals(fleet)
+                        ? Entrant.Offer.none("")
+                        : entrant.offer(rendered.hash());
+        return new Decision(
+                Result.ASSIGNED,
+                offer.hash().isEmpty()
+                        ? member.keeps(assigned, "")
+                        : new AssignmentChange(
+                                member.labels(),
+                                fleet,
+                                assigned,
+                                offer.hash(),
+                                member.targetVersion(),
+                                ""),
+                Stream.concat(Stream.of(rendered), offer.rendering().stream()).toList(),
+                offer.reason());
     }
 }

@@ -54,7 +54,10 @@ public final class AssignmentService implements AgentAssigner {
 
     /** What the service reads and writes. */
     public record Stores(
-            AgentStore agents, AssignmentStore assignments, RenderedConfigStore configs) {}
+            AgentStore agents,
+            AssignmentStore assignments,
+            RenderedConfigStore configs,
+            Baselines baselines) {}
 
     /**
      * @param versions the target version of a fleet
@@ -248,12 +251,17 @@ public final class AssignmentService implements AgentAssigner {
     private Optional<AssignmentStore.Swap> decide(Snapshot current, Agent agent, Instant now) {
         Instant begin = clock.instant();
         AssignmentDecider.Decision decision =
-                AssignmentDecider.decide(current, agent, components.of(agent), versions);
+                AssignmentDecider.decide(
+                        current,
+                        agent,
+                        components.of(agent),
+                        versions,
+                        stores.baselines().before(current));
         evaluated.accept(decision.result(), Duration.between(begin, clock.instant()));
         if (!decision.change().differsFrom(agent)) {
             return Optional.empty();
         }
-        decision.rendering().ifPresent(rendering -> put(rendering, now));
+        decision.renderings().forEach(rendering -> put(rendering, now));
         return Optional.of(
                 new AssignmentStore.Swap(
                         agent.id(),
@@ -295,6 +303,15 @@ public final class AssignmentService implements AgentAssigner {
             events.add(
                     AgentEventType.ASSIGNMENT_FAILED.event(
                             id, now, change.error(), Map.of("fleet", change.fleet().orElse(""))));
+        }
+        boolean enters = !change.fleet().equals(before.fleet()) || before.assigned().isEmpty();
+        if (enters && !decision.withheld().isEmpty()) {
+            events.add(
+                    AgentEventType.CONFIG_WITHHELD.event(
+                            id,
+                            now,
+                            decision.withheld(),
+                            Map.of("fleet", change.fleet().orElse(""))));
         }
         return events;
     }

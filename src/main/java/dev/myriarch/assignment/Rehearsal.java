@@ -3,9 +3,13 @@ package dev.myriarch.assignment;
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.domain.AgentId;
+import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.gitops.Fleet;
 import dev.myriarch.gitops.Snapshot;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -15,6 +19,8 @@ import java.util.function.Function;
 public final class Rehearsal {
     private final EveryAgent agents;
     private final ComponentSets components;
+    private final Baselines baselines;
+    private final StoppedChanges stopped;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
 
     /** Hears of one agent after the other, on the thread of the caller. */
@@ -29,17 +35,27 @@ public final class Rehearsal {
     public Rehearsal(
             AgentStore agents,
             AssignmentStore assignments,
+            Baselines baselines,
             Function<Fleet, Optional<SemanticVersion>> versions) {
         this.agents = new EveryAgent(agents, assignments);
         this.components = new ComponentSets(agents);
+        this.baselines = baselines;
+        this.stopped = new StoppedChanges(agents, baselines);
         this.versions = versions;
     }
 
     public void run(Snapshot candidate, Audience audience) {
+        History history = baselines.beforePreview(candidate);
         agents.each(agent ->
                 audience.hear(
                         agent,
                         AssignmentDecider.decide(
-                                candidate, agent, components.of(agent), versions)));
+                                candidate, agent, components.of(agent), versions, history)));
+    }
+
+    /** As {@link StoppedChanges#among}. */
+    public Set<AgentId> stopped(
+            Snapshot candidate, String fleet, Map<AgentId, ConfigHash> assigned) {
+        return stopped.among(baselines.beforePreview(candidate), fleet, assigned);
     }
 }

@@ -1,6 +1,8 @@
 package dev.myriarch.assignment;
 
+import dev.myriarch.blueprint.RenderResult;
 import dev.myriarch.domain.ConfigHash;
+import dev.myriarch.gitops.Fleet;
 import java.time.Instant;
 import java.util.List;
 
@@ -23,6 +25,16 @@ public interface RenderedConfigStore extends RenderedConfigs {
             List<String> layers) {
         public RenderedConfig {
             layers = List.copyOf(layers);
+        }
+
+        static RenderedConfig of(RenderResult.Rendered rendered, Fleet fleet, String revision) {
+            return new RenderedConfig(
+                    rendered.hash(),
+                    rendered.body(),
+                    fleet.name(),
+                    fleet.blueprint(),
+                    revision,
+                    rendered.layers());
         }
     }
 }

@@ -22,7 +22,7 @@ public final class RevisionLosses implements FleetLosses {
         agents.each(agent -> {
             Optional<String> before = agent.assignment().fleet();
             if (before.isPresent()) {
-                losses[0] = losses[0].plus(before, fleet(candidate, agent));
+                losses[0] = losses[0].plus(before, fleet(candidate, agent), candidate);
             }
         });
         return losses[0];

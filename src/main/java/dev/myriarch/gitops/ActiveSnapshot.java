@@ -49,12 +49,9 @@ public final class ActiveSnapshot {
     }
 
     private void build(GitopsStore.Applied applied) {
-        ParsedRepository parsed = RepositoryParser.parse(applied.files(), TimeBudget.UNLIMITED);
-        boolean sound =
-                parsed.issues().stream()
-                        .noneMatch(issue -> issue.severity() == Issue.Severity.ERROR);
-        if (sound) {
-            install(parsed.snapshot(applied.revision()));
+        Optional<Snapshot> parsed = Snapshot.parse(applied.revision(), applied.files());
+        if (parsed.isPresent()) {
+            install(parsed.get());
         } else {
             // Half a snapshot would take fleets away from agents. The next sync tells the issues.
             refused = Optional.of(applied.revision());

@@ -12,9 +12,9 @@ import java.util.Optional;
  */
 public final class MassRemoval {
     /**
-     * As many as change together where nobody wrote a policy. Agents get the configuration of a new
-     * fleet at once, so a fleet with another name would bring a change to all of them without any
-     * wave, window or approval.
+     * As many as change together where nobody wrote a policy. With {@code joining: immediate}
+     * agents get the configuration of a new fleet at once, so a fleet with another name would bring
+     * a change to all of them without any wave, window or approval.
      */
     private static final int MOST_MOVED = 50;
 
@@ -55,12 +55,20 @@ public final class MassRemoval {
                             "the revision leaves %d of the %d assigned agents without a fleet"
                                     .formatted(loss.lost(), loss.members())));
         }
-        return loss.moved()
-                        > (active.filter(LostApprovals::isAskedFor).isPresent() ? 0 : MOST_MOVED)
+        boolean needsSecondPerson = active.filter(LostApprovals::isAskedFor).isPresent();
+        long atOnce = loss.moved() - loss.inWaves();
+        if (atOnce > (needsSecondPerson ? 0 : MOST_MOVED)) {
+            return Optional.of(
+                    objection(
+                            ("the revision moves %d of the %d agents to other fleets, and they would get their new"
+                                            + " configuration immediately")
+                                    .formatted(atOnce, loss.members())));
+        }
+        // The author of a rename also chooses the policy of the new fleet.
+        return needsSecondPerson && loss.moved() > 0
                 ? Optional.of(
                         objection(
-                                ("the revision moves %d of the %d agents to other fleets, and they would get their new"
-                                                + " configuration immediately")
+                                "the revision moves %d of the %d agents to other fleets, which can bypass second-person approval"
                                         .formatted(loss.moved(), loss.members())))
                 : Optional.empty();
     }

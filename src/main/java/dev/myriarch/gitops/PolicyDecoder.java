@@ -2,6 +2,7 @@ package dev.myriarch.gitops;
 
 import dev.myriarch.domain.IssueCode;
 import dev.myriarch.gitops.RolloutPolicy.FailureThreshold;
+import dev.myriarch.gitops.RolloutPolicy.Joining;
 import dev.myriarch.gitops.RolloutPolicy.OnFailure;
 import dev.myriarch.gitops.RolloutPolicy.Timing;
 import dev.myriarch.gitops.RolloutPolicy.Wave;
@@ -45,6 +46,7 @@ final class PolicyDecoder {
                         (int) threshold.integer("maxFailed", 0),
                         (int) threshold.integer("maxFailedPercent", 0)),
                 OnFailure.valueOf(spec.text("onFailure", "pause").toUpperCase(Locale.ROOT)),
+                Joining.valueOf(spec.text("joining", "immediate").toUpperCase(Locale.ROOT)),
                 new Windows(
                         spec.text("timezoneAttribute", TIMEZONE_ATTRIBUTE),
                         defaultZone,

@@ -151,6 +151,12 @@ final class PolicyFields {
                                     "What happens when a wave fails.")
                             .or("pause"),
                     optional(
+                                    "joining",
+                                    choice("immediate", "waves"),
+                                    "How agents that enter a fleet get its configuration: without a rollout, or"
+                                            + " through the waves, with new agents on the last good revision until then. Only a fleet's configPolicy counts.")
+                            .or("immediate"),
+                    optional(
                                     "timezoneAttribute",
                                     TEXT,
                                     "Attribute that holds an agent's IANA time zone.")

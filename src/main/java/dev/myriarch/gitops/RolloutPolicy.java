@@ -27,6 +27,7 @@ public record RolloutPolicy(
         Timing timing,
         FailureThreshold failureThreshold,
         OnFailure onFailure,
+        Joining joining,
         Windows windows,
         Gates gates)
         implements RepositoryObject {
@@ -144,6 +145,14 @@ public record RolloutPolicy(
         public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /** How agents that enter a fleet get its configuration. */
+    public enum Joining {
+        /** Without a rollout. */
+        IMMEDIATE,
+        /** Running agents through a rollout; new agents start on the last good revision. */
+        WAVES
     }
 
     /**

@@ -58,6 +58,14 @@ public final class Snapshot {
         this.renderer = new Renderer(blueprints);
     }
 
+    /** Builds a stored revision again; empty when this version finds errors in its files. */
+    public static Optional<Snapshot> parse(String revision, List<RepositoryFile> files) {
+        ParsedRepository parsed = RepositoryParser.parse(files, TimeBudget.UNLIMITED);
+        return parsed.issues().stream().anyMatch(issue -> issue.severity() == Issue.Severity.ERROR)
+                ? Optional.empty()
+                : Optional.of(parsed.snapshot(revision));
+    }
+
     private <T extends RepositoryObject> List<T> of(Class<T> type) {
         return objects.stream().filter(type::isInstance).map(type::cast).toList();
     }
@@ -88,6 +96,13 @@ public final class Snapshot {
 
     public Optional<RolloutPolicy> policy(String name) {
         return Optional.ofNullable(policies.get(name));
+    }
+
+    /** By the fleet's policy for configurations; the built-in policy has the default. */
+    public RolloutPolicy.Joining joining(Fleet fleet) {
+        return policy(fleet.updates().configPolicy())
+                .map(RolloutPolicy::joining)
+                .orElse(RolloutPolicy.Joining.IMMEDIATE);
     }
 
     public Optional<Executor> executor(String name) {

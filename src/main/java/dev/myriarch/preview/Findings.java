@@ -9,6 +9,7 @@ import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.AgentKind;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.gitops.FleetLosses;
+import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.preview.Preview.Loss;
 import dev.myriarch.preview.Preview.LossKind;
 import java.util.ArrayList;
@@ -36,6 +37,12 @@ final class Findings implements Rehearsal.Audience {
     private FleetLosses.Losses moves = FleetLosses.Losses.NONE;
     private long bytes;
     private int agents;
+
+    private final Snapshot candidate;
+
+    Findings(Snapshot candidate) {
+        this.candidate = candidate;
+    }
 
     private record LossKey(LossKind kind, Optional<String> fleet, String reason) {}
 
@@ -78,7 +85,7 @@ final class Findings implements Rehearsal.Audience {
         agents += agent.kind() == AgentKind.UPDATER ? 0 : 1;
         AssignmentChange change = decision.change();
         Assignment before = agent.assignment();
-        moves = moves.plus(before.fleet(), change.fleet());
+        moves = moves.plus(before.fleet(), change.fleet(), candidate);
         lossOf(decision, before).ifPresent(key -> count(key, agent));
         change.fleet()
                 .ifPresent(fleet ->
@@ -95,7 +102,7 @@ final class Findings implements Rehearsal.Audience {
             members.touched.put(agent.id(), change);
         }
         if (!isOffered) {
-            decision.rendering().ifPresent(rendering -> keep(rendering.hash(), rendering.body()));
+            decision.renderings().forEach(rendering -> keep(rendering.hash(), rendering.body()));
         }
         boolean isNewVersion =
                 change.targetVersion().isPresent()

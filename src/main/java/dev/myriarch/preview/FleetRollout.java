@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,15 +45,17 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
      * What the planner is told of the fleet.
      *
      * @param live the rollout that is under way, without its targets
+     * @param stopped as in {@link FleetView}
      */
     record Situation(
             String fleet,
             FleetView.Goal goal,
             Optional<RolloutView> live,
             RolloutView.Surroundings surroundings,
-            RolloutId nextId) {
+            RolloutId nextId,
+            Set<AgentId> stopped) {
         Situation withoutLive() {
-            return new Situation(fleet, goal, Optional.empty(), surroundings, nextId);
+            return new Situation(fleet, goal, Optional.empty(), surroundings, nextId, stopped);
         }
     }
 
@@ -76,6 +79,10 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                 then.add(assigned(candidate, change));
             } else {
                 add(groups, candidate.agent(), change.desired());
+                if (!change.desired().equals(change.assigned())) {
+                    // It starts on the last good revision, and a rollout may follow.
+                    then.add(assigned(candidate, change));
+                }
             }
         }
         List<Change> changes = plan(situation, then, now);
@@ -168,7 +175,8 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                                 agents,
                                 situation.live().map(live -> withTargets(live, agents)),
                                 Optional.empty(),
-                                situation.nextId()),
+                                situation.nextId(),
+                                situation.stopped()),
                         now)
                 .changes();
     }

@@ -2,6 +2,8 @@ package dev.myriarch.preview;
 
 import dev.myriarch.assignment.Rehearsal;
 import dev.myriarch.base.Value;
+import dev.myriarch.domain.AgentId;
+import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.gitops.Fleet;
 import dev.myriarch.gitops.Issue;
 import dev.myriarch.gitops.MassRemoval;
@@ -20,6 +22,7 @@ import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.RolloutViews;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +69,7 @@ public final class Previewer {
     }
 
     public Preview of(Snapshot candidate) {
-        Findings findings = new Findings();
+        Findings findings = new Findings(candidate);
         rehearsal.run(candidate, findings);
         List<FleetChange> fleets = new ArrayList<>();
         findings.fleets()
@@ -143,9 +146,18 @@ public final class Previewer {
                 rollouts.store()
                         .findLive(fleet.name(), RolloutKind.CONFIG)
                         .map(found -> RolloutView.of(found, List.of(), surroundings));
+        Map<AgentId, ConfigHash> assigned = new HashMap<>();
+        members.touched()
+                .forEach((agent, change) ->
+                        change.assigned().ifPresent(hash -> assigned.put(agent, hash)));
         return FleetRollout.of(
                 new FleetRollout.Situation(
-                        fleet.name(), goal, live, surroundings, new RolloutId(newId.get())),
+                        fleet.name(),
+                        goal,
+                        live,
+                        surroundings,
+                        new RolloutId(newId.get()),
+                        rehearsal.stopped(candidate, fleet.name(), assigned)),
                 members.touched(),
                 rollouts.views().candidates(fleet.name(), policy, members.touched().keySet()),
                 clock.instant());

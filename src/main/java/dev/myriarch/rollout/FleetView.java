@@ -1,11 +1,13 @@
 package dev.myriarch.rollout;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.RolloutStore.LatestTarget;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the planner knows of a fleet and one kind of rollout.
@@ -20,6 +22,8 @@ import java.util.Optional;
  * @param plannedTarget what {@link Change.RecordPlannedTarget} wrote; empty in the first run of a
  *     leader, because the one before may have written something else
  * @param nextId identity of a rollout that is created now
+ * @param stopped candidates whose assigned configuration is the change of a rollout that was rolled
+ *     back or aborted, whether or not they were its targets
  */
 public record FleetView(
         String fleet,
@@ -28,12 +32,26 @@ public record FleetView(
         List<Candidate> candidates,
         Optional<RolloutView> live,
         Optional<String> plannedTarget,
-        RolloutId nextId) {
+        RolloutId nextId,
+        Set<AgentId> stopped) {
     public FleetView {
         Objects.requireNonNull(fleet, "fleet");
         Objects.requireNonNull(kind, "kind");
         candidates = List.copyOf(candidates);
         Objects.requireNonNull(nextId, "nextId");
+        stopped = Set.copyOf(stopped);
+    }
+
+    /** A fleet without a stopped change. */
+    public FleetView(
+            String fleet,
+            RolloutKind kind,
+            Optional<Goal> goal,
+            List<Candidate> candidates,
+            Optional<RolloutView> live,
+            Optional<String> plannedTarget,
+            RolloutId nextId) {
+        this(fleet, kind, goal, candidates, live, plannedTarget, nextId, Set.of());
     }
 
     /**

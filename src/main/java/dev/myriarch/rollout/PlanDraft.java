@@ -99,7 +99,7 @@ final class PlanDraft {
         List<AgentId> caughtUp = new ArrayList<>();
         for (Candidate candidate : view.candidates()) {
             Optional<String> wanted = view.goal().flatMap(goal -> wanted(goal, candidate.agent()));
-            if (wanted.isEmpty()) {
+            if (wanted.isEmpty() || isStopped(candidate, wanted.get())) {
                 continue;
             }
             switch (Relevance.of(view.kind(), candidate, wanted.get(), ended)) {
@@ -117,6 +117,18 @@ final class PlanDraft {
         return lacking;
     }
 
+    /**
+     * An agent that came after a rollback must not start another rollout of the same change. An
+     * agent that was a target of the change is judged by that target.
+     */
+    private boolean isStopped(Candidate candidate, String wanted) {
+        return view.stopped().contains(candidate.agent().id())
+                && candidate
+                        .latest()
+                        .filter(latest -> latest.target().refs().to().equals(wanted))
+                        .isEmpty();
+    }
+
     private Change offer(AgentView agent, String hash) {
         return new Change.OfferConfig(
                 agent.id(), view.fleet(), agent.wanted().desired(), new ConfigHash(hash));
@@ -129,7 +141,7 @@ final class PlanDraft {
         }
         return switch (view.kind()) {
             case CONFIG ->
-                    agent.wanted().error().isEmpty() && agent.wanted().desired().isPresent()
+                    agent.wanted().error().isEmpty()
                             ? agent.wanted()
                                     .assigned()
                                     .filter(hash ->

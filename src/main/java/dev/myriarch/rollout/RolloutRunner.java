@@ -7,6 +7,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.cluster.EventBus;
 import dev.myriarch.domain.AgentId;
+import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.gitops.ActiveSnapshot;
 import dev.myriarch.gitops.Fleet;
 import dev.myriarch.gitops.Snapshot;
@@ -14,8 +15,11 @@ import dev.myriarch.rollout.RolloutView.Surroundings;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -50,7 +54,17 @@ public final class RolloutRunner {
             RolloutViews views,
             DecisionStore decisions,
             RolloutStore rollouts,
-            CommitAuthors authors) {}
+            CommitAuthors authors,
+            StoppedAgents stopped) {}
+
+    /** Finds {@link FleetView#stopped}. */
+    @FunctionalInterface
+    public interface StoppedAgents {
+        /**
+         * @param assigned what the snapshot renders for agents of the fleet
+         */
+        Set<AgentId> among(Snapshot snapshot, String fleet, Map<AgentId, ConfigHash> assigned);
+    }
 
     /** Finds the authors of commits. */
     @FunctionalInterface
@@ -111,15 +125,18 @@ public final class RolloutRunner {
             // While the live rollout brings the wanted state, only agents without a target matter.
             Optional<RolloutId> covering =
                     live.filter(each -> each.targets().isEmpty()).map(each -> each.rollout().id());
+            List<FleetView.Candidate> candidates =
+                    stores.views().withOpenConfigs(fleet, policy, covering);
             FleetView view =
                     new FleetView(
                             fleet,
                             RolloutKind.CONFIG,
                             goal,
-                            stores.views().withOpenConfigs(fleet, policy, covering),
+                            candidates,
                             live,
                             Optional.empty(),
-                            nextId());
+                            nextId(),
+                            stores.stopped().among(current, fleet, assigned(candidates)));
             Decision plan =
                     goal.isPresent()
                             ? RolloutPlanner.plan(view, clock.instant())
@@ -129,6 +146,17 @@ public final class RolloutRunner {
             }
         }
         throw lost("the rollout of fleet " + fleet);
+    }
+
+    private static Map<AgentId, ConfigHash> assigned(List<FleetView.Candidate> candidates) {
+        Map<AgentId, ConfigHash> assigned = new HashMap<>();
+        for (FleetView.Candidate each : candidates) {
+            each.agent()
+                    .wanted()
+                    .assigned()
+                    .ifPresent(hash -> assigned.put(each.agent().id(), hash));
+        }
+        return assigned;
     }
 
     /** Offers to agents that missed their rollout stand alone, and each locks its agent. */

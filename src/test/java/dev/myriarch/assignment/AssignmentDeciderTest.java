@@ -39,7 +39,7 @@ final class AssignmentDeciderTest {
         assertThat(change.assigned()).isPresent().isEqualTo(change.desired());
         assertThat(change.targetVersion()).hasValue("0.149.0");
         assertThat(change.error()).isEmpty();
-        RenderedConfigStore.RenderedConfig rendering = decision.rendering().orElseThrow();
+        RenderedConfigStore.RenderedConfig rendering = decision.renderings().getFirst();
         assertThat(rendering.hash()).isEqualTo(ConfigHash.of(rendering.body()));
         assertThat(Optional.of(rendering.hash())).isEqualTo(change.assigned());
         assertThat(rendering.fleet()).isEqualTo("f");
@@ -107,7 +107,7 @@ final class AssignmentDeciderTest {
         AssignmentDecider.Decision decision = decide(broken, before);
 
         assertThat(decision.result()).isEqualTo(AssignmentDecider.Result.RENDER_ERROR);
-        assertThat(decision.rendering()).isEmpty();
+        assertThat(decision.renderings()).isEmpty();
         assertThat(decision.change().assigned()).hasValue(OLD);
         assertThat(decision.change().desired()).hasValue(OLD);
         assertThat(decision.change().fleet()).hasValue("f");
@@ -214,7 +214,8 @@ final class AssignmentDeciderTest {
                                     SNAPSHOT,
                                     agent,
                                     Optional.empty(),
-                                    AssignmentDeciderTest::target)
+                                    AssignmentDeciderTest::target,
+                                    TestHistory.NONE)
                             .change();
 
             assertThat(change.fleet()).as(kind.text()).isEmpty();
@@ -238,7 +239,11 @@ final class AssignmentDeciderTest {
 
         AssignmentChange change =
                 AssignmentDecider.decide(
-                                snapshot, labelled, Optional.empty(), AssignmentDeciderTest::target)
+                                snapshot,
+                                labelled,
+                                Optional.empty(),
+                                AssignmentDeciderTest::target,
+                                TestHistory.NONE)
                         .change();
 
         assertThat(change.fleet()).hasValue("f");
@@ -254,7 +259,8 @@ final class AssignmentDeciderTest {
                                 SNAPSHOT,
                                 TestAgents.linux(1, TestAgents.NONE),
                                 Optional.of(none),
-                                AssignmentDeciderTest::target)
+                                AssignmentDeciderTest::target,
+                                TestHistory.NONE)
                         .change();
 
         assertThat(change.error()).startsWith("unknown_component: ");
@@ -305,7 +311,7 @@ final class AssignmentDeciderTest {
                 TestAgents.agent(
                         1, AgentKind.BRIDGE, Map.of(Brand.BRIDGE_MODE_ATTRIBUTE, mode), before);
         return AssignmentDecider.decide(
-                snapshot, agent, Optional.empty(), AssignmentDeciderTest::target);
+                snapshot, agent, Optional.empty(), AssignmentDeciderTest::target, TestHistory.NONE);
     }
 
     @Test
@@ -340,7 +346,11 @@ final class AssignmentDeciderTest {
                         Map.of("os.type", "linux", "service.version", version),
                         TestAgents.NONE);
         return AssignmentDecider.decide(
-                        snapshot, agent, Optional.empty(), AssignmentDeciderTest::target)
+                        snapshot,
+                        agent,
+                        Optional.empty(),
+                        AssignmentDeciderTest::target,
+                        TestHistory.NONE)
                 .change();
     }
 
@@ -349,7 +359,8 @@ final class AssignmentDeciderTest {
                 snapshot,
                 TestAgents.linux(1, before),
                 Optional.empty(),
-                AssignmentDeciderTest::target);
+                AssignmentDeciderTest::target,
+                TestHistory.NONE);
     }
 
     private static Optional<SemanticVersion> target(Fleet fleet) {

@@ -6,12 +6,15 @@ import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.assignment.pg.AssignmentStorePg;
+import dev.myriarch.assignment.pg.BaselineStorePg;
 import dev.myriarch.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.db.Database;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
+import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.WatchedDatabase;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,7 +39,8 @@ final class StoredAgents {
         return new AssignmentService.Stores(
                 new AgentStorePg(database),
                 new AssignmentStorePg(database),
-                new RenderedConfigStorePg(database));
+                new RenderedConfigStorePg(database),
+                new Baselines(new BaselineStorePg(database), new SettableClock(Instant.EPOCH)));
     }
 
     void register(int number) {

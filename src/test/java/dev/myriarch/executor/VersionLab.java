@@ -12,8 +12,10 @@ import dev.myriarch.artifact.pg.ArtifactStorePg;
 import dev.myriarch.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.artifact.pg.RelayStorePg;
 import dev.myriarch.assignment.AssignmentService;
+import dev.myriarch.assignment.Baselines;
 import dev.myriarch.assignment.VersionFit;
 import dev.myriarch.assignment.pg.AssignmentStorePg;
+import dev.myriarch.assignment.pg.BaselineStorePg;
 import dev.myriarch.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.audit.pg.DistinctAuditLogPg;
@@ -97,7 +99,8 @@ public final class VersionLab implements AutoCloseable {
                     new AssignmentService.Stores(
                             agents,
                             new AssignmentStorePg(test.database()),
-                            new RenderedConfigStorePg(test.database())),
+                            new RenderedConfigStorePg(test.database()),
+                            new Baselines(new BaselineStorePg(test.database()), clock)),
                     targets::version,
                     bus,
                     clock,
@@ -179,7 +182,8 @@ public final class VersionLab implements AutoCloseable {
                                         AuditLogPg::new,
                                         transaction -> new KeyValueStorePg(transaction, clock)),
                                 rollouts(),
-                                (_, _, _) -> Optional.empty()),
+                                (_, _, _) -> Optional.empty(),
+                                (_, _, _) -> Set.of()),
                         bus,
                         clock,
                         this::surroundings,

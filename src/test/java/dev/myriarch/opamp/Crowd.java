@@ -3,7 +3,9 @@ package dev.myriarch.opamp;
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.agent.pg.UpdaterLinkStorePg;
 import dev.myriarch.assignment.AssignmentService;
+import dev.myriarch.assignment.Baselines;
 import dev.myriarch.assignment.pg.AssignmentStorePg;
+import dev.myriarch.assignment.pg.BaselineStorePg;
 import dev.myriarch.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.AgentAuthenticator;
@@ -72,7 +74,10 @@ final class Crowd implements AutoCloseable {
                 new AssignmentService(
                         snapshot,
                         new AssignmentService.Stores(
-                                reads, new AssignmentStorePg(grouped), rendered),
+                                reads,
+                                new AssignmentStorePg(grouped),
+                                rendered,
+                                new Baselines(new BaselineStorePg(grouped), clock)),
                         _ -> Optional.empty(),
                         bus,
                         clock,

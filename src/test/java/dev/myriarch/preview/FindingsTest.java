@@ -10,6 +10,8 @@ import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.AgentKind;
 import dev.myriarch.preview.Preview.Loss;
 import dev.myriarch.testing.InventoryAgents;
+import dev.myriarch.testing.TestRepository;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,7 +21,7 @@ class FindingsTest {
     /** Whoever sends a template that fails differently on each host gets no endless answer. */
     @Test
     void agentsThatAllFailForReasonsOfTheirOwnAreCountedTogether() {
-        Findings findings = new Findings();
+        Findings findings = new Findings(TestRepository.empty().snapshot());
         for (int host = 0; host < 5_000; host++) {
             findings.hear(agent(host), failed("no port for host " + host));
         }
@@ -48,6 +50,7 @@ class FindingsTest {
                         Optional.empty(),
                         Optional.empty(),
                         reason),
-                Optional.empty());
+                List.of(),
+                "");
     }
 }

@@ -38,6 +38,7 @@ class PreviewPgTest {
         int started = 0;
         try (FleetInDatabase fleet = new FleetInDatabase(POLICY)) {
             fleet.activate("r0", variant(0));
+            fleet.run();
             int agents = 3;
             for (int agent = 0; agent < agents; agent++) {
                 fleet.connect(agent, Map.of());

@@ -7,8 +7,12 @@ import dev.myriarch.agent.Description;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.assignment.AssignmentService;
+import dev.myriarch.assignment.BaselineKeeper;
+import dev.myriarch.assignment.Baselines;
 import dev.myriarch.assignment.Rehearsal;
+import dev.myriarch.assignment.StoppedChanges;
 import dev.myriarch.assignment.pg.AssignmentStorePg;
+import dev.myriarch.assignment.pg.BaselineStorePg;
 import dev.myriarch.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.base.UuidV7;
@@ -59,13 +63,15 @@ public final class FleetInDatabase implements AutoCloseable {
     private final ActiveSnapshot snapshot = new ActiveSnapshot(gitops);
     private final VersionTargets targets =
             new VersionTargets(new VersionSelectionStorePg(test.database()));
+    private final Baselines baselines = new Baselines(new BaselineStorePg(test.database()), clock);
     private final AssignmentService assignment =
             new AssignmentService(
                     snapshot,
                     new AssignmentService.Stores(
                             agents,
                             new AssignmentStorePg(test.database()),
-                            new RenderedConfigStorePg(test.database())),
+                            new RenderedConfigStorePg(test.database()),
+                            baselines),
                     targets::version,
                     bus,
                     clock,
@@ -81,6 +87,7 @@ public final class FleetInDatabase implements AutoCloseable {
      */
     public FleetInDatabase(String policy) {
         this.policy = policy;
+        var _ = baselines.follow(bus);
     }
 
     @Override
@@ -104,7 +111,8 @@ public final class FleetInDatabase implements AutoCloseable {
                                 AuditLogPg::new,
                                 transaction -> new KeyValueStorePg(transaction, clock)),
                         rollouts(),
-                        new CommitAuthorsPg(database)),
+                        new CommitAuthorsPg(database),
+                        new StoppedChanges(agents, baselines)::among),
                 bus,
                 clock,
                 () -> RolloutView.Surroundings.calm(Duration.ofMinutes(2)),
@@ -153,7 +161,7 @@ public final class FleetInDatabase implements AutoCloseable {
         AssignmentStorePg assignments = new AssignmentStorePg(database());
         return new Previewer(
                 snapshot::current,
-                new Rehearsal(agents, assignments, targets::version),
+                new Rehearsal(agents, assignments, baselines, targets::version),
                 new Previewer.Rollouts(
                         new RolloutViewsPg(database()),
                         rollouts(),
@@ -214,7 +222,11 @@ public final class FleetInDatabase implements AutoCloseable {
 
     /** Applies a revision with this configuration. */
     public void activateConfig(String revision, String config) {
-        TestRepository repository = repository(config);
+        activate(revision, repository(config));
+    }
+
+    /** Applies a revision with these objects. */
+    public void activate(String revision, TestRepository repository) {
         Instant now = clock.instant();
         gitops.recordFound(new Commit(revision, "", author.orElse(""), "", now), now);
         assertThat(gitops.apply(repository.snapshot(revision), repository.files(), List.of(), now))
@@ -248,6 +260,9 @@ public final class FleetInDatabase implements AutoCloseable {
 
     /** Planner and engine do all that is due. */
     public void run() {
+        snapshot.current()
+                .ifPresent(active ->
+                        assertThat(new BaselineKeeper(baselines).update(active)).isTrue());
         runner.plan();
         runner.tick();
     }
@@ -261,7 +276,8 @@ public final class FleetInDatabase implements AutoCloseable {
         Description description =
                 new Description(
                         Map.of("host.name", "host-" + number), attributes, Map.of(), Map.of(), 0);
-        AgentReports.describe(agents, id(number), AgentKind.COLLECTOR, description, "token", NOW);
+        AgentReports.describe(
+                agents, id(number), AgentKind.COLLECTOR, description, "token", clock.instant());
         AgentReports.online(agents, id(number), "replica", "websocket", "127.0.0.1", NOW);
         assignment.assign(agents.find(id(number)).orElseThrow());
         healthy(number);

@@ -28,11 +28,16 @@ final class RetentionSql {
             DELETE FROM audit_events WHERE id IN (SELECT id FROM going)
             """;
 
-    /** Waves, targets and events go with their rollout. */
+    /**
+     * Waves, targets and events go with their rollout. A stopped rollout stays while its targets
+     * keep its change from being rolled out again.
+     */
     private static final String FINISHED_ROLLOUTS =
             """
             DELETE FROM rollouts WHERE id IN (
-              SELECT id FROM rollouts WHERE finished_at < ? ORDER BY finished_at LIMIT ?)
+              SELECT id FROM rollouts WHERE finished_at < ?
+                AND id NOT IN (SELECT stopped_rollout FROM fleet_baselines WHERE stopped_rollout IS NOT NULL)
+              ORDER BY finished_at LIMIT ?)
             """;
 
     /** The last one of each result stays: it says since when things are as they are. */

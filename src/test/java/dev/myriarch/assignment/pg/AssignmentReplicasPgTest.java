@@ -8,6 +8,7 @@ import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.pg.AgentStorePg;
 import dev.myriarch.assignment.AssignmentService;
+import dev.myriarch.assignment.Baselines;
 import dev.myriarch.cluster.LocalEventBus;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.AgentKind;
@@ -126,7 +127,11 @@ final class AssignmentReplicasPgTest {
         return new AssignmentService(
                 snapshot,
                 new AssignmentService.Stores(
-                        agents, new AssignmentStorePg(database.database()), configs),
+                        agents,
+                        new AssignmentStorePg(database.database()),
+                        configs,
+                        new Baselines(
+                                new BaselineStorePg(database.database()), new SettableClock(NOW))),
                 _ -> Optional.empty(),
                 bus,
                 new SettableClock(NOW),

@@ -1,0 +1,1 @@
+DROP TABLE kept_files, kept_revisions, fleet_baselines;
