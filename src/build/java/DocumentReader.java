@@ -17,9 +17,10 @@ final class DocumentReader {
         Node document = new Node("document", load(yaml));
         Node components = document.child("components");
         Node schemas = components.child("schemas");
-        TypeReader types = new TypeReader(schemas.map().keySet());
+        List<String> names = schemas.keysWithoutAliases();
+        TypeReader types = new TypeReader(Set.copyOf(names));
         List<ApiModel.Schema> records = new ArrayList<>();
-        for (String name : schemas.map().keySet()) {
+        for (String name : names) {
             records.add(types.schema(name, schemas.child(name).named("schema " + name)));
         }
         Optional<Node> shared = components.optional("parameters");
@@ -45,6 +46,9 @@ final class DocumentReader {
                 if (!METHODS.contains(method)) {
                     throw new DocumentException(
                             where, "is not a method; parameters belong into the operations");
+                }
+                if (path.child(method).named(where).isAlias()) {
+                    continue;
                 }
                 ApiModel.Operation operation =
                         operation(method, pattern, path.child(method).named(where), shared, types);
@@ -112,7 +116,7 @@ final class DocumentReader {
         List<ApiModel.Parameter> parameters = new ArrayList<>();
         for (Node entry : operation.list("parameters")) {
             Node parameter = resolve(entry, shared);
-            if (parameter.text("in").equals("query")) {
+            if (parameter.text("in").equals("query") && !parameter.isAlias()) {
                 parameters.add(types.parameter(parameter));
             }
         }
@@ -153,6 +157,19 @@ final class DocumentReader {
                 return checked;
             }
             throw new DocumentException(where, "must be a mapping");
+        }
+
+        /** Package dev.myriarch.alias serves what has x-alias-of; nothing is generated for it. */
+        boolean isAlias() {
+            boolean alias = optionalText("x-alias-of").isPresent();
+            if (alias && deprecatedSince(this).isEmpty()) {
+                throw new DocumentException(where, "x-alias-of goes with deprecated: true");
+            }
+            return alias;
+        }
+
+        List<String> keysWithoutAliases() {
+            return map().keySet().stream().filter(key -> !child(key).isAlias()).toList();
         }
 
         Optional<Node> optional(String key) {

@@ -54,7 +54,7 @@ final class TypeReader {
             }
         }
         List<ApiModel.Property> list = new ArrayList<>();
-        for (String property : names) {
+        for (String property : properties.keysWithoutAliases()) {
             DocumentReader.Node child =
                     properties.child(property).named(node.where() + ", property " + property);
             checkName(property, child);

@@ -93,7 +93,9 @@ export async function get<P extends PathsWith<'get'>>(
     options.path as Record<string, unknown> | undefined,
     options.query as Record<string, QueryValue> | undefined,
   );
-  const init: RequestInit = { headers: { accept: 'application/json' } };
+  const init: RequestInit = {
+    headers: { accept: 'application/json', prefer: 'deprecated-fields=omit' },
+  };
   if (options.signal) init.signal = options.signal;
   const response = await send(url, init, PUBLIC.has(pattern));
   return (await response.json()) as Success<Operation<P, 'get'>>;

@@ -39,6 +39,13 @@ final class PackageTable {
                 rule("json", "base: values").with("com.google.gson"),
                 rule("yaml", "base: values and grammars").with("org.snakeyaml"),
                 rule("metrics", "base: grammars").with("com.sun.management", "jdk.management"),
+                rule(
+                        "alias.api",
+                        "base: values and errors",
+                        "json: converts bodies",
+                        "gen: the current operations",
+                        "http: forwards requests",
+                        "system.api: the deprecation headers"),
                 rule("alias.metrics", "metrics: derives readings"),
                 rule("alias.settings", "base: values", "yaml: rewrites the settings file"),
                 rule(

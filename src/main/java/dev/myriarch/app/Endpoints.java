@@ -2,6 +2,7 @@ package dev.myriarch.app;
 
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpHandler;
+import dev.myriarch.alias.api.ApiAliases;
 import dev.myriarch.audit.api.AuditFilter;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.api.AuthFilter;
@@ -155,6 +156,7 @@ final class Endpoints {
                         auth,
                         new QueryCheck(),
                         new IdempotencyFilter(
-                                new KeyValueStorePg(core.database(), core.clock()), core.clock())));
+                                new KeyValueStorePg(core.database(), core.clock()), core.clock())),
+                new ApiAliases());
     }
 }

@@ -25,7 +25,17 @@ public final class Router implements HttpHandler {
 
     private final RouterOptions options;
     private final RouteTree tree = new RouteTree();
-    private final Map<String, ApiHandler> chains = new HashMap<>();
+    private final Map<String, RequestDispatcher.Target> targets = new HashMap<>();
+    private final RouteAliases aliases;
+
+    /** A router without aliases. */
+    public Router(
+            RouterOptions options,
+            List<Route> routes,
+            Map<String, ? extends ApiHandler> handlers,
+            List<? extends ApiFilter> filters) {
+        this(options, routes, handlers, filters, RouteAliases.NONE);
+    }
 
     /**
      * @param handlers by operation id, one for every route and no other
@@ -37,8 +47,11 @@ public final class Router implements HttpHandler {
             RouterOptions options,
             List<Route> routes,
             Map<String, ? extends ApiHandler> handlers,
-            List<? extends ApiFilter> filters) {
+            List<? extends ApiFilter> filters,
+            RouteAliases aliases) {
         this.options = options;
+        this.aliases = aliases;
+        aliases.routes().forEach(tree::add);
         Set<String> without = new TreeSet<>(handlers.keySet());
         Set<String> operations = new HashSet<>();
         for (Route route : routes) {
@@ -53,7 +66,12 @@ public final class Router implements HttpHandler {
                         "the operation " + route.operationId() + " has no handler");
             }
             without.remove(route.operationId());
-            chains.put(route.operationId(), chain(handler, filters));
+            targets.put(
+                    route.operationId(),
+                    new RequestDispatcher.Target(
+                            route,
+                            chain(handler, filters),
+                            options.bodyLimit(route.operationId())));
         }
         if (!without.isEmpty()) {
             throw new IllegalArgumentException("handlers without a route: " + without);
@@ -140,11 +158,8 @@ public final class Router implements HttpHandler {
             values.put(names.get(i), PercentDecoder.pathSegment(match.get().rawValues().get(i)));
         }
         int bodyLimit = options.bodyLimit(route.operationId());
-        ApiHandler chain = chains.get(route.operationId());
-        if (chain == null) {
-            throw new IllegalStateException("no handler for " + route.operationId());
-        }
-        return chain.handle(new RoutedRequest(exchange, info, route, values, bodyLimit));
+        RoutedRequest request = new RoutedRequest(exchange, info, route, values, bodyLimit);
+        return aliases.handle(request, new RequestDispatcher(request, targets));
     }
 
     private static Route method(RouteTree.Match match, String method) {

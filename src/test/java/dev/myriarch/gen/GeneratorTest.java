@@ -97,6 +97,8 @@ final class GeneratorTest {
                 .isEqualTo(
                         "DELETE /samples/{id}: deprecated: true goes with x-deprecated-since:"
                                 + " \"YYYY-MM-DD\"");
+        refused(directory, valid.replace("format: uuid", "x-alias-of: name"))
+                .endsWith("x-alias-of goes with deprecated: true");
         refused(directory, valid.replace("format: uuid", "format: email"))
                 .isEqualTo(
                         "schema Sample, property id: format email is unknown; use uuid, date-time"

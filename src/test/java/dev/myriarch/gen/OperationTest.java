@@ -2,7 +2,9 @@ package dev.myriarch.gen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.alias.api.ApiAliases;
 import dev.myriarch.auth.Role;
+import dev.myriarch.http.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +38,15 @@ final class OperationTest {
                                                         + map(operation).get("x-permission"))));
 
         List<String> actual = new ArrayList<>();
+        for (Route alias : new ApiAliases().routes()) {
+            actual.add(
+                    String.join(
+                            " ",
+                            alias.method(),
+                            alias.pattern(),
+                            alias.operationId(),
+                            alias.permission()));
+        }
         for (Operation operation : Operation.values()) {
             actual.add(
                     operation.method()
@@ -46,7 +57,7 @@ final class OperationTest {
                             + " "
                             + operation.permission());
         }
-        assertThat(actual).isEqualTo(expected).hasSizeGreaterThan(15);
+        assertThat(actual).containsExactlyInAnyOrderElementsOf(expected).hasSizeGreaterThan(15);
     }
 
     /** Whoever signs in is not known yet, so it gets little room. */

@@ -124,6 +124,7 @@ public final class Server implements AutoCloseable {
                         .header("User-Agent", program)
                         .header("Authorization", "Bearer " + access.token().reveal())
                         .header("Accept", "application/json")
+                        .header("Prefer", "deprecated-fields=omit")
                         .header("Content-Type", "application/json")
                         .method(operation.method(), sent)
                         .build();

@@ -45,9 +45,12 @@ public final class DeprecationFilter implements ApiFilter {
     public ApiResponse filter(ApiRequest request, ApiHandler next) throws IOException {
         ApiResponse answer = next.handle(request);
         Instant date = since.get(request.route().operationId());
-        return date == null
-                ? answer
-                : answer.withHeader("Deprecation", "@" + date.getEpochSecond())
-                        .withHeader("Link", WHERE);
+        return date == null ? answer : mark(answer, date);
+    }
+
+    /** The response with the headers that announce a deprecation. */
+    public static ApiResponse mark(ApiResponse response, Instant since) {
+        return response.withHeader("Deprecation", "@" + since.getEpochSecond())
+                .withHeader("Link", WHERE);
     }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.myriarch.alias.api;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.myriarch.alias.metrics;
+
+import org.jspecify.annotations.NullMarked;

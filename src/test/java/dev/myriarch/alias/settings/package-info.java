@@ -1,0 +1,4 @@
+@NullMarked
+package dev.myriarch.alias.settings;
+
+import org.jspecify.annotations.NullMarked;
