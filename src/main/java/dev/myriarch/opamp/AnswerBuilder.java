@@ -1,12 +1,16 @@
 package dev.myriarch.opamp;
 
+import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.audit.AuditAction;
+import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.AgentKind;
+import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.Severity;
+import dev.myriarch.opamp.FailedConfigRecovery.Verdict;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -25,14 +29,17 @@ final class AnswerBuilder {
     private final Duration staleApplyingAfter;
     private final OpampMetrics metrics;
     private final PackageOffering packages;
+    private final FailedConfigRecovery.Comparisons comparisons;
 
     AnswerBuilder(
             OpampPorts.Inventory inventory,
             ChangeWriter writer,
             PackageOffering packages,
+            FailedConfigRecovery.Comparisons comparisons,
             Duration staleApplyingAfter,
             OpampMetrics metrics) {
         this.packages = packages;
+        this.comparisons = comparisons;
         this.metrics = metrics;
         this.inventory = inventory;
         this.writer = writer;
@@ -57,6 +64,10 @@ final class AnswerBuilder {
             case Reconciliation.FailedAgain failed -> {
                 failedAgain(session, failed, now);
                 // What else the agent is owed.
+                yield reconcile(session, fresh, now, answer);
+            }
+            case Reconciliation.CheckRecovery(ConfigHash hash) -> {
+                checkRecovery(session, hash, now, answer);
                 yield reconcile(session, fresh, now, answer);
             }
             case Reconciliation.Owed(var offer, var lock, var due, var requests) -> {
@@ -119,6 +130,39 @@ final class AnswerBuilder {
         session.state(session.state().withAgent(agent.withFailed(failed.hash())));
     }
 
+    private void checkRecovery(
+            AgentSession session, ConfigHash failed, Instant now, ServerToAgent.Builder answer) {
+        Verdict verdict = recoveryVerdict(session.id(), failed, now);
+        if (verdict == Verdict.RUNS) {
+            offer(session, new Reconciliation.Offer(failed, Optional.empty()), now, answer);
+        }
+        SessionState state = session.state();
+        var check =
+                new FailedConfigRecovery.Check(
+                        failed, state.agent().contents().effectiveConfig(), verdict, now);
+        session.state(state.withOffers(state.offers().withRecovery(Optional.of(check))));
+    }
+
+    /** From the stored agent, because another replica may have received its latest reports. */
+    private Verdict recoveryVerdict(AgentId id, ConfigHash failed, Instant now) {
+        try {
+            return inventory
+                    .store()
+                    .find(id)
+                    .filter(agent -> agent.assignment().desired().equals(Optional.of(failed)))
+                    .map(Agent::reported)
+                    .filter(reported -> FailedConfigRecovery.isStable(reported, failed, now))
+                    .map(reported ->
+                            FailedConfigRecovery.runs(reported, failed, comparisons)
+                                    ? Verdict.RUNS
+                                    : Verdict.RUNS_ANOTHER)
+                    .orElse(Verdict.NOT_STABLE);
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "agent " + id + ": the recovery check failed and is retried", e);
+            return Verdict.NOT_STABLE;
+        }
+    }
+
     /** An offer that fails on the way is not sent, and is owed with the next answer. */
     private void offer(
             AgentSession session,
@@ -162,17 +206,18 @@ final class AnswerBuilder {
                             applying.toSeconds(),
                             offer.hash());
                 });
+        KnownAgent agent = session.state().agent();
+        String text = "offered the configuration";
         boolean stale = offer.staleFor().isPresent();
+        if (stale) {
+            text += " again, because applying it never finished";
+        } else if (agent.wanted().isFailed(offer.hash())) {
+            text += " again, because the collector is healthy and runs it";
+            details.put("reason", "recovered");
+        }
         AgentEvent event =
                 AgentEventType.CONFIG_OFFERED.event(
-                        session.id(),
-                        now,
-                        stale ? Severity.WARNING : Severity.INFO,
-                        stale
-                                ? "offered the configuration again, because applying it never finished"
-                                : "offered the configuration",
-                        details);
-        KnownAgent agent = session.state().agent();
+                        session.id(), now, stale ? Severity.WARNING : Severity.INFO, text, details);
         if (agent.wanted().awaitsOffer(now)) {
             writer.tell(new AgentWrite.Offered(offer.hash()), event);
             session.state(

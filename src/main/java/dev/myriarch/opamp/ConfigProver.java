@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Compares the effective configuration with the offered configuration when an agent says that it
  * applied the offer. Each pair is compared once. Thread-safe.
  */
-final class ConfigProver {
+final class ConfigProver implements FailedConfigRecovery.Comparisons {
     private static final Logger LOG = System.getLogger("dev.myriarch.opamp");
 
     private static final int MOST_OFFERS = 32;
@@ -134,6 +134,22 @@ final class ConfigProver {
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "agent " + session.id() + ": the comparison is postponed", e);
         }
+    }
+
+    @Override
+    public Optional<ConfigProof> withReport(ConfigHash offer, ConfigHash report) {
+        return compare(offer, report, Optional.empty());
+    }
+
+    @Override
+    public boolean contains(ConfigHash whole, ConfigHash part) {
+        Optional<Value> asReport = offered(whole).map(OfferedConfig::hidden);
+        return RunningConfig.compare(part, offered(part), whole, asReport).result()
+                == ConfigProof.Result.VERIFIED;
+    }
+
+    private Optional<OfferedConfig> offered(ConfigHash hash) {
+        return inventory.rendered().find(hash).flatMap(body -> read(hash, body));
     }
 
     /** Empty when one of them is gone. */

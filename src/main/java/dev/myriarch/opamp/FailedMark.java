@@ -83,6 +83,8 @@ final class FailedMark {
         }
         ConfigHash hash = before.orElseThrow();
         draft.add(new AgentWrite.NotFailed(hash));
+        draft.state(
+                draft.state().withOffers(draft.state().offers().withRecovery(Optional.empty())));
         draft.event(
                 AgentEventType.CONFIG_RECOVERED,
                 "runs the configuration that had failed; it is no longer marked as failed",

@@ -17,13 +17,15 @@ import java.util.SequencedMap;
  * @param staleOffered the hash for which this connection made the offer of that rule
  * @param notedLock the lock of a Bridge that was noted last
  * @param sentPackages the package that was sent last
+ * @param recovery the last check whether the collector runs a configuration that had failed
  */
 record OfferHistory(
         SequencedMap<ConfigHash, Instant> offered,
         Optional<ApplyingWindow> window,
         Optional<ConfigHash> staleOffered,
         Optional<String> notedLock,
-        Optional<PackageRule.Sent> sentPackages) {
+        Optional<PackageRule.Sent> sentPackages,
+        Optional<FailedConfigRecovery.Check> recovery) {
     /** Offers that are remembered; a configuration that came before them is offered as new. */
     private static final int REMEMBERED = 8;
 
@@ -36,6 +38,7 @@ record OfferHistory(
     static final OfferHistory NONE =
             new OfferHistory(
                     new LinkedHashMap<>(),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
@@ -67,18 +70,28 @@ record OfferHistory(
             offers.pollFirstEntry();
         }
         return new OfferHistory(
-                offers, window, stale ? Optional.of(hash) : staleOffered, notedLock, sentPackages);
+                offers,
+                window,
+                stale ? Optional.of(hash) : staleOffered,
+                notedLock,
+                sentPackages,
+                recovery);
     }
 
     OfferHistory withWindow(Optional<ApplyingWindow> newWindow, Optional<ConfigHash> newStale) {
-        return new OfferHistory(offered, newWindow, newStale, notedLock, sentPackages);
+        return new OfferHistory(offered, newWindow, newStale, notedLock, sentPackages, recovery);
     }
 
     OfferHistory withNotedLock(Optional<String> lock) {
-        return new OfferHistory(offered, window, staleOffered, lock, sentPackages);
+        return new OfferHistory(offered, window, staleOffered, lock, sentPackages, recovery);
     }
 
     OfferHistory withPackages(PackageRule.Sent sent) {
-        return new OfferHistory(offered, window, staleOffered, notedLock, Optional.of(sent));
+        return new OfferHistory(
+                offered, window, staleOffered, notedLock, Optional.of(sent), recovery);
+    }
+
+    OfferHistory withRecovery(Optional<FailedConfigRecovery.Check> check) {
+        return new OfferHistory(offered, window, staleOffered, notedLock, sentPackages, check);
     }
 }

@@ -43,6 +43,7 @@ final class Reconciler {
         return switch (config(state, view)) {
             case Reconciliation.ReadAgain again -> again;
             case Reconciliation.FailedAgain failed -> failed;
+            case Reconciliation.CheckRecovery check -> check;
             case Reconciliation.Owed owed ->
                     owed.with(packages, Reconciliation.Requests.of(agent.upkeep()));
         };
@@ -67,9 +68,13 @@ final class Reconciler {
         Optional<ConfigHash> desired = agent.wanted().desired();
         if (desired.isEmpty()
                 || !agent.acceptsRemoteConfig()
-                || agent.wanted().isFailed(desired.get())
                 || !state.offers().mayOffer(desired.get(), view.now())) {
             return Reconciliation.Owed.NOTHING;
+        }
+        if (agent.wanted().isFailed(desired.get())) {
+            return FailedConfigRecovery.isDue(state, desired.get(), view.now())
+                    ? new Reconciliation.CheckRecovery(desired.get())
+                    : Reconciliation.Owed.NOTHING;
         }
         Reconciliation due = offer(state, desired.get(), view);
         // Polls of one agent are spread over the replicas, and another may know better.

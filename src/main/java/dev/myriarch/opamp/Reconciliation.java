@@ -17,6 +17,9 @@ sealed interface Reconciliation {
      */
     record FailedAgain(ConfigHash hash, String error) implements Reconciliation {}
 
+    /** The collector is healthy and may run the configuration that is marked as failed. */
+    record CheckRecovery(ConfigHash hash) implements Reconciliation {}
+
     /**
      * Everything that the agent is still to be sent, and what is to be noted. The quick path of a
      * message is for agents that are owed nothing.

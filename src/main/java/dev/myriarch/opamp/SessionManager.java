@@ -84,6 +84,7 @@ final class SessionManager {
                         rivals,
                         packages,
                         settings.offlineAfter());
+        ConfigProver prover = new ConfigProver(inventory, ports.redactor(), writer, metrics);
         this.processor =
                 new MessageProcessor(
                         ports,
@@ -98,9 +99,10 @@ final class SessionManager {
                                         inventory,
                                         writer,
                                         packages,
+                                        prover,
                                         settings.staleApplyingAfter(),
                                         metrics),
-                                new ConfigProver(inventory, ports.redactor(), writer, metrics),
+                                prover,
                                 requests));
         this.pushes = new Pushes(ports, sessions, processor, backlog, metrics, failures);
     }
