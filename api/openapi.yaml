@@ -2226,7 +2226,7 @@ components:
     kind:
       name: kind
       in: query
-      schema: {type: array, items: {type: string, enum: [collector, updater, bridge, unknown]}}
+      schema: {type: array, items: {type: string, enum: [collector, updater, bridge, sdk, unknown]}}
     version:
       name: version
       in: query
@@ -2684,7 +2684,7 @@ components:
          updaterLinked]
       properties:
         id: {type: string, format: uuid}
-        kind: {type: string, enum: [collector, updater, bridge, unknown]}
+        kind: {type: string, enum: [collector, updater, bridge, sdk, unknown]}
         hostname: {type: string}
         serviceName: {type: string}
         version: {type: string}
@@ -2694,8 +2694,8 @@ components:
         status: {type: string, enum: [online, offline]}
         lastSeenAt: {type: string, format: date-time}
         firstSeenAt: {type: string, format: date-time}
-        healthy: {type: boolean, description: Absent until reported}
-        health: {type: string, enum: [healthy, unhealthy, unknown]}
+        healthy: {type: boolean, description: "The last report, also of an offline agent; absent until reported"}
+        health: {type: string, enum: [healthy, unhealthy, unknown], description: Unknown while the agent is offline}
         fleetName: {type: string}
         configSync: {type: string, enum: [none, in_sync, pending, failed, drift]}
         configProof:
@@ -2846,7 +2846,7 @@ components:
          remoteConfig, assignment, firstSeenAt]
       properties:
         id: {type: string, format: uuid}
-        kind: {type: string, enum: [collector, updater, bridge, unknown]}
+        kind: {type: string, enum: [collector, updater, bridge, sdk, unknown]}
         serviceName: {type: string}
         version: {type: string}
         hostname: {type: string}

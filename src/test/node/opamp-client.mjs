@@ -12,6 +12,8 @@ import {
 
 const print = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
 const failOn = process.env.FAIL_ON;
+// With SDK_LANGUAGE it describes itself as an instrumented application does.
+const sdk = process.env.SDK_LANGUAGE ? { 'telemetry.sdk.language': process.env.SDK_LANGUAGE } : {};
 
 const client = createOpAMPClient({
   endpoint: process.env.ENDPOINT,
@@ -44,7 +46,7 @@ const client = createOpAMPClient({
 });
 client.setAgentDescription({
   identifyingAttributes: { 'service.name': 'node-client', 'service.version': '1.2.3' },
-  nonIdentifyingAttributes: { 'os.type': 'linux', 'host.name': process.env.HOST_NAME },
+  nonIdentifyingAttributes: { 'os.type': 'linux', 'host.name': process.env.HOST_NAME, ...sdk },
 });
 client.start();
 print({ event: 'started' });

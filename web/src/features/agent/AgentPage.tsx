@@ -75,7 +75,8 @@ function Agent({ agent }: { agent: AgentDetail }) {
             {summary.status === 'offline' && (
               <span className={styles.before}>
                 {summary.state !== 'offline' && 'offline, '}
-                {summary.health !== 'unknown' && `last ${summary.health} `}
+                {summary.healthy !== undefined &&
+                  `last ${summary.healthy ? 'healthy' : 'unhealthy'} `}
                 <Time at={agent.agent.health?.updatedAt ?? summary.lastSeenAt} />
               </span>
             )}

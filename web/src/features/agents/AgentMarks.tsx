@@ -9,8 +9,8 @@ export function AgentMark({ agent }: { agent: AgentSummary }) {
   return (
     <span className={styles.mark}>
       <Status status={stateStatus(agent.state)} variant="quiet" />
-      {agent.state === 'offline' && agent.health !== 'unknown' && (
-        <span className={styles.before}>was {agent.health}</span>
+      {agent.state === 'offline' && agent.healthy !== undefined && (
+        <span className={styles.before}>was {agent.healthy ? 'healthy' : 'unhealthy'}</span>
       )}
     </span>
   );

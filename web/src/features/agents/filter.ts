@@ -30,7 +30,7 @@ const KNOWN: Partial<Record<ParameterDimension, readonly string[]>> = {
   updater: UPDATERS,
   status: ['online', 'offline'],
   health: ['healthy', 'unhealthy', 'unknown'],
-  kind: ['collector', 'updater', 'bridge', 'unknown'],
+  kind: ['collector', 'updater', 'bridge', 'sdk', 'unknown'],
   configSync: ['none', 'in_sync', 'pending', 'failed', 'drift'],
   configProof: ['unknown', 'verified', 'left_out', 'differs'],
 };

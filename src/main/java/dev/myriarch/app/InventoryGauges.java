@@ -47,7 +47,7 @@ final class InventoryGauges {
                         "health",
                         metrics.gauge(
                                 "myriarch_agent_health",
-                                "Agents by health (healthy, unhealthy, unknown); leader only.",
+                                "Agents by health (healthy, unhealthy, unknown); an offline agent is unknown; leader only.",
                                 "health"),
                         "configSync",
                         metrics.gauge(

@@ -5,6 +5,8 @@ public enum AgentKind {
     COLLECTOR,
     UPDATER,
     BRIDGE,
+    /** An application whose OpenTelemetry SDK speaks OpAMP. */
+    SDK,
     UNKNOWN;
 
     /** Text in the database and the API. */
@@ -13,6 +15,7 @@ public enum AgentKind {
             case COLLECTOR -> "collector";
             case UPDATER -> "updater";
             case BRIDGE -> "bridge";
+            case SDK -> "sdk";
             case UNKNOWN -> "unknown";
         };
     }
@@ -22,6 +25,7 @@ public enum AgentKind {
             case "collector" -> COLLECTOR;
             case "updater" -> UPDATER;
             case "bridge" -> BRIDGE;
+            case "sdk" -> SDK;
             default -> UNKNOWN;
         };
     }

@@ -8,6 +8,7 @@ import dev.myriarch.domain.BridgeLock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a session keeps of a description: enough to see a change and to decide, without holding the
@@ -19,6 +20,8 @@ import java.util.TreeMap;
  * @param version {@code service.version} without a leading v, or empty
  * @param bridge whether the attributes are those of a Bridge
  * @param bridgeModeLock why the mode of the Bridge forbids to configure it
+ * @param sdk whether it has an attribute {@code telemetry.sdk.*}
+ * @param collectorHost whether it has the host attributes that a collector's opamp extension adds
  */
 record DescriptionSummary(
         String print,
@@ -26,9 +29,11 @@ record DescriptionSummary(
         String hostName,
         String version,
         boolean bridge,
-        Optional<String> bridgeModeLock) {
+        Optional<String> bridgeModeLock,
+        boolean sdk,
+        boolean collectorHost) {
     static final DescriptionSummary NONE =
-            new DescriptionSummary("", "", "", "", false, Optional.empty());
+            new DescriptionSummary("", "", "", "", false, Optional.empty(), false, false);
 
     static DescriptionSummary of(
             Map<String, String> identifying, Map<String, String> nonIdentifying) {
@@ -43,7 +48,11 @@ record DescriptionSummary(
                 bridge,
                 bridge
                         ? BridgeLock.configLock(identifying, nonIdentifying, true)
-                        : Optional.empty());
+                        : Optional.empty(),
+                Stream.concat(identifying.keySet().stream(), nonIdentifying.keySet().stream())
+                        .anyMatch(key -> key.startsWith("telemetry.sdk.")),
+                nonIdentifying.containsKey("os.description")
+                        && nonIdentifying.containsKey("host.arch"));
     }
 
     /** Bridge before anything else, so that a Bridge is never taken for a collector. */
@@ -54,9 +63,20 @@ record DescriptionSummary(
         if (serviceName.equals(Brand.UPDATER_SERVICE_NAME)) {
             return AgentKind.UPDATER;
         }
+        if (sdk && !isCollector(capabilities)) {
+            return AgentKind.SDK;
+        }
         return Capabilities.has(capabilities, Capabilities.ACCEPTS_REMOTE_CONFIG)
                 ? AgentKind.COLLECTOR
                 : AgentKind.UNKNOWN;
+    }
+
+    /** Users can give a collector any attribute, {@code telemetry.sdk.*} included. */
+    private boolean isCollector(long capabilities) {
+        return serviceName.startsWith("otelcol")
+                || serviceName.equals("io.opentelemetry.collector")
+                || (collectorHost
+                        && Capabilities.has(capabilities, Capabilities.REPORTS_COMPONENTS));
     }
 
     private static String print(

@@ -203,8 +203,9 @@ record KnownAgent(
                 newKind == AgentKind.BRIDGE
                         ? contents.withEffectiveConfig(Optional.empty())
                         : contents;
+        Wanted stillWanted = newKind == AgentKind.SDK ? Wanted.NOTHING : wanted;
         return new KnownAgent(
-                true, newKind, newCapabilities, summary, wanted, remoteConfig, kept, upkeep);
+                true, newKind, newCapabilities, summary, stillWanted, remoteConfig, kept, upkeep);
     }
 
     KnownAgent withCapabilities(long newCapabilities) {
@@ -262,6 +263,7 @@ record KnownAgent(
     }
 
     boolean acceptsRemoteConfig() {
-        return Capabilities.has(capabilities, Capabilities.ACCEPTS_REMOTE_CONFIG);
+        return kind != AgentKind.SDK
+                && Capabilities.has(capabilities, Capabilities.ACCEPTS_REMOTE_CONFIG);
     }
 }

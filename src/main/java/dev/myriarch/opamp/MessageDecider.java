@@ -94,7 +94,7 @@ final class MessageDecider {
     static boolean isAssigned(AgentKind kind) {
         return switch (kind) {
             case COLLECTOR, BRIDGE -> true;
-            case UPDATER, UNKNOWN -> false;
+            case UPDATER, SDK, UNKNOWN -> false;
         };
     }
 }

@@ -56,7 +56,7 @@ final class UpdaterLinking {
                             || !before.description()
                                     .hostName()
                                     .equals(after.description().hostName());
-            case BRIDGE, UNKNOWN ->
+            case BRIDGE, SDK, UNKNOWN ->
                     !sameKind
                             && (before.kind() == AgentKind.UPDATER
                                     || before.kind() == AgentKind.COLLECTOR);
@@ -75,7 +75,7 @@ final class UpdaterLinking {
                             || (stored.links().collector().isEmpty()
                                     && !UpdaterLink.named(stored.description()).isEmpty());
             case COLLECTOR -> moved;
-            case BRIDGE, UNKNOWN -> false;
+            case BRIDGE, SDK, UNKNOWN -> false;
         };
     }
 

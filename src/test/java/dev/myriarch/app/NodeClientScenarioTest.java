@@ -86,6 +86,19 @@ class NodeClientScenarioTest {
     }
 
     @Test
+    void anSdkIsListedWithoutFleetOrConfiguration() throws IOException {
+        try (ProcessUnderTest client = client("app-1", Map.of("SDK_LANGUAGE", "nodejs"))) {
+            Value agent = awaitAgent("app-1", "none");
+            client.endInput();
+            assertThat(client.awaitExit(SOON)).isZero();
+
+            assertThat(ApiClient.text(agent(agent), "summary.kind")).isEqualTo("sdk");
+            assertThat(ApiClient.at(agent(agent), "summary.fleetName")).isEmpty();
+            assertThat(client.output()).noneMatch(line -> line.contains("\"config\""));
+        }
+    }
+
+    @Test
     void aWrongTokenIsRefusedAndLeavesNoAgent() {
         try (ProcessUnderTest client =
                 client("stranger", Map.of("TOKEN", "myre_" + "x".repeat(32)))) {

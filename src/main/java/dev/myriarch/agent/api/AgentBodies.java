@@ -108,7 +108,9 @@ final class AgentBodies {
                 agent.connection().lastSeenAt(),
                 agent.createdAt(),
                 healthy,
-                healthy.map(well -> well ? "healthy" : "unhealthy").orElse("unknown"),
+                healthy.filter(_ -> agent.connection().online())
+                        .map(well -> well ? "healthy" : "unhealthy")
+                        .orElse("unknown"),
                 agent.assignment().fleet(),
                 agent.assignment().sync(),
                 proof(agent).map(ConfigProof::result).orElse(ConfigProof.Result.UNKNOWN).text(),

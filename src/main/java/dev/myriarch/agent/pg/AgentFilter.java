@@ -281,7 +281,7 @@ record AgentFilter(String sql, Jdbc.Binder binder) {
                 switch (field) {
                     case BY_STATE -> List.of(OWN_SEVERITY, "lower(agents.host_name)");
                     case "status" -> List.of("agents.online");
-                    case "health" -> List.of("agents.healthy");
+                    case "health" -> List.of("CASE WHEN agents.online THEN agents.healthy END");
                     case "fleet" -> List.of("agents.fleet_name");
                     case "version" ->
                             List.of(

@@ -25,7 +25,7 @@ final class AgentSql {
 
     /**
      * How a new agent is connected is stored with it. A bridge keeps no effective configuration: it
-     * holds whole collector resources.
+     * holds whole collector resources. An SDK keeps no assignment.
      */
     static final String DESCRIBE =
             """
@@ -53,6 +53,12 @@ final class AgentSql {
                 ELSE agents.token_labels END,
               effective_config_hash = CASE WHEN EXCLUDED.kind = 'bridge' THEN NULL
                 ELSE agents.effective_config_hash END,
+              (fleet_name, desired_fleet, assigned_config_hash, desired_config_hash, failed_config_hash,
+                target_version) = (
+                SELECT agents.fleet_name, agents.desired_fleet, agents.assigned_config_hash,
+                  agents.desired_config_hash, agents.failed_config_hash, agents.target_version
+                WHERE EXCLUDED.kind <> 'sdk'),
+              assignment_error = CASE WHEN EXCLUDED.kind = 'sdk' THEN '' ELSE agents.assignment_error END,
               updated_at = EXCLUDED.updated_at
             """;
 

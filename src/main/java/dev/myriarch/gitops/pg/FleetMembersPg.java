@@ -15,7 +15,8 @@ public final class FleetMembersPg implements FleetMembers {
               COALESCE(sum(agents) FILTER (WHERE status = 'online'), 0)::bigint AS online,
               COALESCE(sum(agents) FILTER (WHERE health = 'healthy' AND status = 'online'), 0)::bigint
                 AS healthy
-            FROM agent_counts WHERE kind <> 'updater' GROUP BY 1, 2, 3, 4 HAVING sum(agents) <> 0
+            FROM agent_counts WHERE kind NOT IN ('updater', 'sdk')
+            GROUP BY 1, 2, 3, 4 HAVING sum(agents) <> 0
             """;
 
     private final Jdbc jdbc;

@@ -421,7 +421,7 @@ class AgentListingPgTest {
                         """
                         SELECT kept, ROW(id, host_name,
                           CASE WHEN online THEN 'online' ELSE 'offline' END,
-                          CASE healthy WHEN TRUE THEN 'healthy' WHEN FALSE THEN 'unhealthy'
+                          CASE WHEN online AND healthy THEN 'healthy' WHEN online AND NOT healthy THEN 'unhealthy'
                             ELSE 'unknown' END,
                           kind, version, COALESCE(fleet_name, ''), config_sync, os_type, site_type,
                           site_country, agent_attribute_hashes(identifying, non_identifying), labels,
