@@ -403,8 +403,6 @@
                wait. -->
           <forkCount>${testForks}</forkCount>
           <reuseForks>true</reuseForks>
-          <!-- A test that fails and passes at once is printed as FLAKY by scripts/check. -->
-          <rerunFailingTestsCount>1</rerunFailingTestsCount>
         </configuration>
       </plugin>
       <plugin>

@@ -36,11 +36,11 @@ jobs:
       - name: Programs that the tests talk to
         run: |
           sudo apt-get update -qq
-          sudo apt-get install -y -qq nginx haproxy pgbouncer openssh-server prometheus
+          sudo apt-get install -y -qq nginx haproxy pgbouncer openssh-server prometheus shellcheck
       - run: scripts/"$SCRIPT"
         env:
           SCRIPT: ${{ matrix.script }}
-      - if: failure()
+      - if: always() # a scenario that passed on its rerun has its failure in the reports
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: reports-of-${{ matrix.script }}
