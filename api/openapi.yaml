@@ -4411,6 +4411,7 @@ components:
             [pending, running, waiting_approval, paused, completed, failed, aborted, rolling_back,
              rolled_back, superseded]
         statusReason: {type: string, description: "Human-readable reason for the status"}
+        failures: {$ref: "#/components/schemas/RolloutFailures"}
         fromRef:
           type: string
           description: Previous revision or version; absent if it differed between agents
@@ -4451,6 +4452,7 @@ components:
             [pending, running, waiting_approval, paused, completed, failed, aborted, rolling_back,
              rolled_back, superseded]
         statusReason: {type: string, description: "Human-readable reason for the status"}
+        failures: {$ref: "#/components/schemas/RolloutFailures"}
         fromRef:
           type: string
           description: Previous revision or version; absent if it differed between agents
@@ -4589,6 +4591,21 @@ components:
           description: Only pass and fail are results; error means there was none
           enum: [pass, fail, no_data, error]
         text: {type: string, description: Additional detail}
+    RolloutFailures:
+      type: object
+      description: >-
+        What went wrong; absent if nothing did. Lists have it only for rollouts that are paused or
+        have failed.
+      required: [agents, mostCommonError]
+      properties:
+        agents:
+          type: integer
+          description: Targets that failed, including those that were rolled back afterwards
+        mostCommonError:
+          type: string
+          description: >-
+            The most common error among up to 200 targets that failed or were skipped as
+            unhealthy_before; the collector's own last error where it reported one
     RolloutThreshold:
       type: object
       description: How close a wave is to its failure threshold

@@ -39,6 +39,11 @@ final class RolloutNotices {
         return rollouts.find(notice.rollout())
                 .flatMap(rollout ->
                         Notices.rollout(
-                                each.key(), notice.type(), notice.text(), rollout, each.at()));
+                                each.key(),
+                                notice.type(),
+                                notice.text(),
+                                rollout,
+                                rollouts.failures(rollout),
+                                each.at()));
     }
 }

@@ -59,7 +59,12 @@ final class Troubles {
         rollouts.live().stream()
                 .filter(rollout -> isStuck(rollout, now))
                 .forEach(rollout ->
-                        notifier.send(Notices.stuck(rollout, rollout.state().updatedAt(), now)));
+                        notifier.send(
+                                Notices.stuck(
+                                        rollout,
+                                        rollouts.failures(rollout),
+                                        rollout.state().updatedAt(),
+                                        now)));
     }
 
     private void look(OfflineAgentsPg.Fleet fleet, Instant now) {

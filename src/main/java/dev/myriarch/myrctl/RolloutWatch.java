@@ -142,9 +142,14 @@ final class RolloutWatch {
         String status = Fields.text(rollout, "status");
         String waiting = Fields.text(rollout, "waiting.text");
         boolean isBack = status.equals("rolling_back") || status.equals("rolled_back");
-        long skipped = Fields.number(rollout, "counts.skipped");
+        // A server of an older version sends no "failures".
+        long failed =
+                Math.max(
+                        Fields.number(rollout, "counts.failed"),
+                        Fields.number(rollout, "failures.agents"));
+        String error = Fields.text(rollout, "failures.mostCommonError");
         return Answers.plain(
-                "%s: %s, %s, %d of %s %s, %d failed%s%s"
+                "%s: %s, %s, %d of %s %s, %d failed, %d skipped%s%s"
                         .formatted(
                                 Fields.text(rollout, "fleetName"),
                                 status,
@@ -153,8 +158,9 @@ final class RolloutWatch {
                                         rollout, isBack ? "counts.rolledBack" : "counts.succeeded"),
                                 Plural.of(Fields.number(rollout, "counts.total"), "agent"),
                                 isBack ? "rolled back" : "done",
-                                Fields.number(rollout, "counts.failed"),
-                                skipped == 0 ? "" : ", " + skipped + " skipped",
-                                waiting.isEmpty() || waiting.equals(status) ? "" : "; " + waiting));
+                                failed,
+                                Fields.number(rollout, "counts.skipped"),
+                                waiting.isEmpty() || waiting.equals(status) ? "" : "; " + waiting,
+                                error.isEmpty() ? "" : "; most common error: " + error));
     }
 }

@@ -5,7 +5,9 @@ import dev.myriarch.gitops.GitopsStatus;
 import dev.myriarch.gitops.Issue;
 import dev.myriarch.release.Release;
 import dev.myriarch.rollout.Rollout;
+import dev.myriarch.rollout.RolloutFailures;
 import dev.myriarch.rollout.RolloutKind;
+import dev.myriarch.rollout.TargetCounts;
 import dev.myriarch.rollout.TargetStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +60,12 @@ public final class Notices {
      * @return empty when nobody is told of this
      */
     public static Optional<Notification> rollout(
-            String key, String type, String text, Rollout rollout, Instant now) {
+            String key,
+            String type,
+            String text,
+            Rollout rollout,
+            RolloutFailures failures,
+            Instant now) {
         return NotificationEvent.of(type)
                 .map(event ->
                         new Notification(
@@ -66,7 +73,7 @@ public final class Notices {
                                 key,
                                 title(event, rollout),
                                 sentence(text) + next(event),
-                                facts(rollout),
+                                facts(event, rollout, failures),
                                 "rollouts/" + rollout.id(),
                                 now));
     }
@@ -114,30 +121,43 @@ public final class Notices {
         };
     }
 
-    private static Map<String, String> facts(Rollout rollout) {
+    private static Map<String, String> facts(
+            NotificationEvent event, Rollout rollout, RolloutFailures failures) {
         Map<String, String> facts = new LinkedHashMap<>();
         String to = rollout.change().to();
         boolean isConfig = rollout.change().kind() == RolloutKind.CONFIG;
         facts.put(
                 isConfig ? "Configuration" : "Version",
                 isConfig ? to.substring(0, Math.min(REVISION_DIGITS, to.length())) : to);
-        facts.put("Agents", String.valueOf(rollout.counts().total()));
-        int failed = rollout.counts().of(TargetStatus.FAILED);
-        if (failed > 0) {
-            facts.put("Failed", String.valueOf(failed));
+        TargetCounts counts = rollout.counts();
+        facts.put("Agents", String.valueOf(counts.total()));
+        if (event == NotificationEvent.ROLLOUT_STARTED) {
+            return facts;
         }
+        facts.put("Succeeded", String.valueOf(counts.of(TargetStatus.SUCCEEDED)));
+        facts.put("Failed", String.valueOf(failures.agents()));
+        facts.put("Skipped", String.valueOf(counts.of(TargetStatus.SKIPPED)));
+        if (counts.unhealthyBefore() > 0) {
+            facts.put("Unhealthy before", String.valueOf(counts.unhealthyBefore()));
+        }
+        if (counts.of(TargetStatus.ROLLED_BACK) > 0) {
+            facts.put("Rolled back", String.valueOf(counts.of(TargetStatus.ROLLED_BACK)));
+        }
+        failures.mostCommonError().ifPresent(error -> facts.put("Most common error", error));
         return facts;
     }
 
     /**
      * @param since when something changed last
      */
-    public static Notification stuck(Rollout rollout, Instant since, Instant now) {
+    public static Notification stuck(
+            Rollout rollout, RolloutFailures failures, Instant since, Instant now) {
         return rollout(
                         rollout.id() + " " + since,
                         NotificationEvent.ROLLOUT_STUCK.text(),
                         "nothing has changed since " + since,
                         rollout,
+                        failures,
                         now)
                 .orElseThrow();
     }

@@ -29,6 +29,9 @@ public interface RolloutStore {
 
     RolloutPage list(RolloutQuery query);
 
+    /** Reads nothing of a rollout that cannot have any. */
+    RolloutFailures failures(Rollout rollout);
+
     /** What changes for how many agents, the most common first. */
     RefChangePage changes(RolloutId id, int limit, int offset);
 

@@ -5,6 +5,7 @@ import dev.myriarch.gen.RolloutCommitDto;
 import dev.myriarch.gen.RolloutCountsDto;
 import dev.myriarch.gen.RolloutDto;
 import dev.myriarch.gen.RolloutEstimateDto;
+import dev.myriarch.gen.RolloutFailuresDto;
 import dev.myriarch.gen.RolloutSummaryDto;
 import dev.myriarch.gen.RolloutThresholdDto;
 import dev.myriarch.gen.RolloutWaveDto;
@@ -15,6 +16,7 @@ import dev.myriarch.rollout.Estimate;
 import dev.myriarch.rollout.Person;
 import dev.myriarch.rollout.PolicyJson;
 import dev.myriarch.rollout.Rollout;
+import dev.myriarch.rollout.RolloutFailures;
 import dev.myriarch.rollout.RolloutKind;
 import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.RolloutWaiting;
@@ -39,7 +41,8 @@ public final class RolloutBodies {
 
     private RolloutBodies() {}
 
-    static RolloutSummaryDto summary(RolloutView view, RolloutWaiting waiting) {
+    static RolloutSummaryDto summary(
+            RolloutView view, RolloutWaiting waiting, RolloutFailures failures) {
         Rollout rollout = view.rollout();
         Rollout.Change change = rollout.change();
         Rollout.Request request = rollout.request();
@@ -51,6 +54,7 @@ public final class RolloutBodies {
                 view.policy().source().name(),
                 state.status().text(),
                 present(state.reason()),
+                failures(failures),
                 present(change.from()),
                 change.to(),
                 commit(rollout),
@@ -73,6 +77,7 @@ public final class RolloutBodies {
     static RolloutDto rollout(
             RolloutView view,
             RolloutWaiting waiting,
+            RolloutFailures failures,
             Optional<Estimate> estimate,
             Person person,
             Map<String, String> names,
@@ -89,6 +94,7 @@ public final class RolloutBodies {
                 PolicyJson.write(view.policy()),
                 state.status().text(),
                 present(state.reason()),
+                failures(failures),
                 present(change.from()),
                 change.to(),
                 commit(rollout),
@@ -187,6 +193,11 @@ public final class RolloutBodies {
                 Optional.of(counts.unhealthyBefore()).filter(agents -> agents > 0),
                 counts.of(TargetStatus.CANCELLED),
                 counts.of(TargetStatus.ROLLED_BACK));
+    }
+
+    private static Optional<RolloutFailuresDto> failures(RolloutFailures failures) {
+        return failures.mostCommonError()
+                .map(error -> new RolloutFailuresDto(failures.agents(), error));
     }
 
     static WaitingDto waiting(Waiting waiting) {

@@ -28,6 +28,7 @@ import dev.myriarch.rollout.Estimates;
 import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.Person;
 import dev.myriarch.rollout.Rollout;
+import dev.myriarch.rollout.RolloutFailures;
 import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutKind;
 import dev.myriarch.rollout.RolloutStatus;
@@ -136,7 +137,13 @@ public final class RolloutHandlers {
 
     private RolloutSummaryDto summary(Rollout rollout, RolloutView.Surroundings around) {
         RolloutView view = views.listed(rollout, around);
-        return RolloutBodies.summary(view, RolloutWaiting.of(view, clock.instant()));
+        // A list may hold hundreds of rollouts; only those that wait for an operator are searched.
+        RolloutStatus status = rollout.state().status();
+        boolean isStopped = status == RolloutStatus.PAUSED || status == RolloutStatus.FAILED;
+        return RolloutBodies.summary(
+                view,
+                RolloutWaiting.of(view, clock.instant()),
+                isStopped ? rollouts.failures(rollout) : RolloutFailures.NONE);
     }
 
     /** Every rollout that is under way, the oldest first. */
@@ -185,6 +192,7 @@ public final class RolloutHandlers {
                 RolloutBodies.rollout(
                                 view,
                                 RolloutWaiting.of(view, now),
+                                rollouts.failures(view.rollout()),
                                 estimates.of(view, now),
                                 person,
                                 names.apply(RolloutBodies.references(view.rollout())),

@@ -6,6 +6,7 @@ import dev.myriarch.db.Parameters;
 import dev.myriarch.db.Row;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.Rollout;
+import dev.myriarch.rollout.RolloutFailures;
 import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutKind;
 import dev.myriarch.rollout.RolloutStatus;
@@ -51,6 +52,24 @@ public final class RolloutStorePg implements RolloutStore {
                         RolloutSql.FIND,
                         parameters -> parameters.uuid(id.uuid()),
                         RolloutRows::rollout));
+    }
+
+    @Override
+    public RolloutFailures failures(Rollout rollout) {
+        if (!RolloutFailures.arePossible(rollout)) {
+            return RolloutFailures.NONE;
+        }
+        UUID id = rollout.id().uuid();
+        List<Map.Entry<Integer, String>> rows =
+                database.list(
+                        TargetSql.FAILURES,
+                        parameters ->
+                                parameters.uuid(id).uuid(id).integer(RolloutFailures.MAX_MESSAGES),
+                        row -> Map.entry(row.integer("agents"), row.text("message")));
+        return rows.isEmpty()
+                ? RolloutFailures.NONE
+                : RolloutFailures.of(
+                        rows.getFirst().getKey(), rows.stream().map(Map.Entry::getValue).toList());
     }
 
     @Override

@@ -79,6 +79,22 @@ final class TargetSql {
             ORDER BY agents DESC, from_ref, to_ref LIMIT ? OFFSET ?
             """;
 
+    /** A target that is rolled back keeps the message of its failure, unless it was offline. */
+    private static final String HAS_FAILED =
+            """
+            (status = 'failed'
+              OR status IN ('in_progress', 'rolled_back') AND message <> '' AND reason = '')\
+            """;
+
+    static final String FAILURES =
+            """
+            SELECT (SELECT count(*)::integer FROM rollout_targets WHERE rollout_id = ? AND %1$s) AS agents,
+              message
+            FROM rollout_targets WHERE rollout_id = ? AND (%1$s OR reason = 'unhealthy_before')
+            ORDER BY agent_id LIMIT ?
+            """
+                    .formatted(HAS_FAILED);
+
     static final String COUNT_CHANGES =
             """
             SELECT count(DISTINCT (from_ref, to_ref)) AS total FROM rollout_targets
