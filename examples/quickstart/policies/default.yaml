@@ -16,3 +16,6 @@ spec:
   failureThreshold:
     maxFailedPercent: 20
   onFailure: pause
+  # Agents that a commit moves into a fleet change in these waves too. New agents start on the last
+  # good revision.
+  joining: waves

@@ -79,6 +79,17 @@ function Plan({ plan }: { plan: GitopsPlan }) {
             would keep their current configuration: {loss.reason} ({loss.examples.join(', ')})
           </li>
         ))}
+        {plan.fleets
+          .filter((fleet) => fleet.atOnce > 0)
+          .map((fleet) => (
+            <li key={fleet.name}>
+              <strong>
+                {plural(fleet.atOnce, 'agent')} in {fleet.name}
+              </strong>{' '}
+              would change without a rollout. With <code>joining: waves</code> in the fleet's
+              RolloutPolicy, agents that enter it go through its waves.
+            </li>
+          ))}
         {plan.confirmation && <li>{sentence(plan.confirmation)}.</li>}
         {plan.removed.length > 0 && <li>Deleted: {plan.removed.join(', ')}</li>}
         {plan.issues
@@ -108,7 +119,7 @@ function FleetPlan({ fleet }: { fleet: GitopsPlanFleet }) {
         <Link to={`/fleets/${fleet.name}`}>{fleet.name}</Link>: {fleet.changed} of{' '}
         {plural(fleet.agents, 'agent')}
       </h3>
-      {fleet.atOnce > 0 && <p>{plural(fleet.atOnce, 'agent')} would get it immediately.</p>}
+
       {rollout && (
         <>
           <ol className={styles.waves}>

@@ -5,9 +5,13 @@ import dev.myriarch.blueprint.RenderResult;
 import dev.myriarch.gitops.Fleet;
 import dev.myriarch.gitops.RepositoryFile;
 import dev.myriarch.gitops.RepositoryParser;
+import dev.myriarch.gitops.RepositorySource;
+import dev.myriarch.gitops.RolloutPolicy;
 import dev.myriarch.gitops.SampleAgent;
 import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.gitops.TimeBudget;
+import dev.myriarch.gitops.io.DirectorySource;
+import dev.myriarch.gitops.io.RepositoryLimits;
 import dev.myriarch.myrctl.adopt.Adoption;
 import dev.myriarch.myrctl.adopt.PlainSecrets;
 import dev.myriarch.myrctl.adopt.Source;
@@ -18,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -44,6 +49,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class ImportCommand implements Callable<Integer> {
+    private static final String POLICY = "policies/default.yaml";
+
     private final Surroundings surroundings;
 
     @Parameters(
@@ -94,6 +101,11 @@ final class ImportCommand implements Callable<Integer> {
                                 .formatted(surroundings.shown(folder.resolve(file))));
             }
         }
+        if (lacksDefaultPolicy(root)) {
+            files.put(
+                    POLICY,
+                    new String(InitCommand.resource("gitops/" + POLICY), StandardCharsets.UTF_8));
+        }
         boolean same = compare(sources, files);
         files.forEach((file, text) -> {
             InitCommand.write(root.resolve(file), text.getBytes(StandardCharsets.UTF_8));
@@ -107,6 +119,20 @@ final class ImportCommand implements Callable<Integer> {
                                         surroundings.shown(folder.resolve("fleets")),
                                         surroundings.shown(folder)));
         return same ? 0 : CommandException.NEGATIVE;
+    }
+
+    /** An import into an existing repository leaves its policy alone, wherever the file is. */
+    private boolean lacksDefaultPolicy(Path root) {
+        if (Files.exists(root.resolve(POLICY), LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        RepositorySource existing =
+                new DirectorySource(root, RepositoryLimits.DEFAULT, InstantSource.system());
+        return !(existing.fetch(Optional.empty()) instanceof RepositorySource.Fetch.Content content)
+                || RepositoryParser.parse(content.files(), TimeBudget.UNLIMITED)
+                        .snapshot("import")
+                        .policy(RolloutPolicy.DEFAULT_NAME)
+                        .isEmpty();
     }
 
     private List<Source> read() {

@@ -98,7 +98,7 @@ final class InitCommand implements Callable<Integer> {
     }
 
     /** Without dots in front of names: they would be hidden among the sources. */
-    private static byte[] resource(String file) {
+    static byte[] resource(String file) {
         String name = "init/" + file.replace("/.", "/").replaceFirst("^\\.", "");
         try (InputStream in = InitCommand.class.getResourceAsStream(name)) {
             if (in == null) {

@@ -95,6 +95,9 @@ final class PlanText {
     private static List<String> warnings(Value plan) {
         List<String> lines = new ArrayList<>();
         Fields.list(plan, "losses").forEach(loss -> lines.add(loss(loss)));
+        Fields.list(plan, "fleets").stream()
+                .filter(fleet -> Fields.number(fleet, "atOnce") > 0)
+                .forEach(fleet -> lines.add(withoutRollout(fleet)));
         String confirmation = plain(plan, "confirmation");
         if (!confirmation.isEmpty()) {
             lines.add(confirmation);
@@ -121,6 +124,13 @@ final class PlanText {
                                     plain(issue, "message")));
         }
         return lines;
+    }
+
+    private static String withoutRollout(Value fleet) {
+        long agents = Fields.number(fleet, "atOnce");
+        return ("%d %s of %s would change without a rollout; with \"joining: waves\" in the fleet's"
+                        + " RolloutPolicy, agents that enter it go through its waves")
+                .formatted(agents, agents == 1 ? "agent" : "agents", plain(fleet, "name"));
     }
 
     private static String loss(Value loss) {

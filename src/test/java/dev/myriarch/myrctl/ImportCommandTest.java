@@ -150,4 +150,20 @@ final class ImportCommandTest {
     private String read(String file) throws IOException {
         return Files.readString(folder.resolve(file));
     }
+
+    @Test
+    void writesADefaultPolicyWithWavesUnlessTheRepositoryHasOne() throws IOException {
+        CommandRun.write(folder, "web.yaml", WEB);
+        CommandRun.write(folder, "db.yaml", database());
+        assertThat(CommandRun.in(folder, "import", "web.yaml").exitCode()).isZero();
+        assertThat(read("gitops/policies/default.yaml"))
+                .contains("{name: canary, count: 1}", "joining: waves");
+
+        Path policy = folder.resolve("gitops/policies/default.yaml");
+        Files.move(policy, policy.resolveSibling("ours.yaml"));
+        CommandRun second = CommandRun.in(folder, "import", "db.yaml");
+
+        assertThat(second.exitCode()).as(second.transcript()).isZero();
+        assertThat(policy).doesNotExist();
+    }
 }

@@ -29,4 +29,23 @@ final class PlanCommentTest {
         assertThat(comment)
                 .contains("more warnings", "long: 5 of 5", "too long", "short: 4 of 4", "+b");
     }
+
+    @Test
+    void changeWithoutRolloutIsAWarningThatNamesTheField() {
+        String plan =
+                """
+                {"valid": true, "agents": 43, "changed": 43, "fleets": [
+                  {"name": "gateways", "agents": 39, "changed": 39, "atOnce": 39},
+                  {"name": "hosts", "agents": 4, "changed": 4, "atOnce": 0}]}
+                """;
+
+        assertThat(
+                        PlanText.text(Json.read(plan), false)
+                                .lines()
+                                .filter(line -> line.startsWith("! ")))
+                .singleElement()
+                .asString()
+                .contains("39 agents of gateways would change without a rollout", "joining: waves");
+        assertThat(PlanText.markdown(Json.read(plan), false)).containsOnlyOnce("⚠️");
+    }
 }

@@ -72,3 +72,4 @@ spec:
   failureThreshold:
     maxFailedPercent: 20
   onFailure: pause
+  joining: waves
