@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fullState } from '../../../test-support/fake-api/data.mjs';
-import type { AgentDetail } from '../../shared/api/types';
+import type { AgentDetail, AgentEvent } from '../../shared/api/types';
 import { causeOf } from './CauseLine';
 
 function agent(host: string): AgentDetail {
@@ -31,6 +31,27 @@ describe('the cause line', () => {
     const sick = agent('win-ber-009');
     sick.agent.connection = { status: 'offline', cause: 'replica_stopped' };
     expect(causeOf(sick).tone).toBe('offline');
+  });
+
+  it('says why a new agent does not get the active revision, until Git changes', () => {
+    const time = '2026-05-01T12:00:00Z';
+    const message = 'the agent gets the last good revision r1';
+    const waiting = agent('edge-ber-001');
+    waiting.configSync = 'drift';
+    waiting.agent.assignment.assignedAt = time;
+    const event: AgentEvent = {
+      id: 1,
+      agentId: waiting.summary.id,
+      type: 'config_withheld',
+      severity: 'warning',
+      time,
+      at: time,
+      message,
+      text: message,
+    };
+    expect(causeOf(waiting, [event]).text).toMatch(/last good revision r1/);
+    waiting.agent.assignment.assignedAt = '2026-05-02T12:00:00Z';
+    expect(causeOf(waiting, [event]).text).toMatch(/waiting to roll out/);
   });
 
   it('says that nothing is managed when that is all there is to say', () => {

@@ -1,4 +1,6 @@
-import type { AgentDetail } from '../../shared/api/types';
+import { useQuery } from '@tanstack/react-query';
+import { agentEventsQuery } from '../../shared/api/queries/agents';
+import type { AgentDetail, AgentEvent } from '../../shared/api/types';
 import { sentence } from '../../shared/lib/sentence';
 import type { Tone } from '../../shared/lib/status';
 import { Icon } from '../../shared/ui/Icon';
@@ -9,7 +11,7 @@ import styles from './CauseLine.module.css';
 type Cause = { tone: Tone; text: string; since?: string | undefined; next?: string };
 
 /** What to know first about the agent, since when, and what comes next. */
-export function causeOf(agent: AgentDetail): Cause {
+export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
   const { summary, configSync, proof } = agent;
   const { assignment, remoteConfig, connection, health } = agent.agent;
   const text = (fallback: string) => sentence(summary.cause ?? fallback);
@@ -54,6 +56,17 @@ export function causeOf(agent: AgentDetail): Cause {
       text: text('Matches no fleet'),
       ...(summary.health === 'unhealthy' && { next: "It's also unhealthy: see “Health”." }),
     };
+  }
+  const withheld = events.find(
+    (event) => event.type === 'config_withheld' && event.time === assignment.assignedAt,
+  );
+  // A collector without any configuration may be unhealthy for that reason.
+  if (
+    withheld &&
+    configSync === 'drift' &&
+    (summary.health !== 'unhealthy' || !assignment.desiredConfigHash)
+  ) {
+    return { tone: 'waiting', text: sentence(withheld.message), since: withheld.time };
   }
   if (summary.health === 'unhealthy') {
     return { tone: 'failed', text: text('Unhealthy, no reason given'), since: health?.updatedAt };
@@ -100,7 +113,11 @@ export function causeOf(agent: AgentDetail): Cause {
 }
 
 export function CauseLine({ agent }: { agent: AgentDetail }) {
-  const cause = causeOf(agent);
+  const events = useQuery({
+    ...agentEventsQuery(agent.summary.id),
+    enabled: agent.configSync === 'drift',
+  });
+  const cause = causeOf(agent, events.data?.items);
   return (
     <div className={styles.line} data-tone={cause.tone}>
       <Icon name={toneIcon(cause.tone)} size={17} className={styles.icon} />
