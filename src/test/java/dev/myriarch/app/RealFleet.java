@@ -23,6 +23,7 @@ final class RealFleet implements AutoCloseable {
     private final Place place;
     private final String name;
     private final String policy;
+    private String nameInGit;
     private final Map<String, Supervisor> hosts = new TreeMap<>();
 
     /**
@@ -38,6 +39,7 @@ final class RealFleet implements AutoCloseable {
     RealFleet(Place place, String name, String policy) {
         this.place = place;
         this.name = name;
+        this.nameInGit = name;
         this.policy = policy;
         commit("timeout: 1s");
     }
@@ -112,13 +114,13 @@ final class RealFleet implements AutoCloseable {
                 ---
                 apiVersion: myriarch.dev/v1alpha1
                 kind: Fleet
-                metadata: {name: %1$s}
+                metadata: {name: %4$s}
                 spec:
                   selector: {matchExpressions: [{key: host.name, operator: Glob, values: ["%1$s-*"]}]}
                   blueprint: %1$s
                   rollout: {configPolicy: %1$s}
                 """
-                        .formatted(name, policy, batch);
+                        .formatted(name, policy, batch, nameInGit);
         try {
             Path repository = place.folder().resolve("repository");
             Path part = Files.writeString(place.folder().resolve(name + ".part"), text);
@@ -126,6 +128,17 @@ final class RealFleet implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** One commit that renames the fleet and changes its configuration. Hosts keep their names. */
+    void renameAndCommit(String fleet, String batch) {
+        nameInGit = fleet;
+        commit(batch);
+    }
+
+    /** Waits until this host is healthy and runs a configuration with this text. */
+    void awaitRunning(String text, String host) {
+        Await.until("%s runs «%s»".formatted(host, text), SOON, () -> running(text).contains(host));
     }
 
     /** Waits until so many hosts are healthy and run a configuration with this text. */
@@ -162,7 +175,7 @@ final class RealFleet implements AutoCloseable {
     }
 
     private List<Value> agents() {
-        Value page = place.server().api().get("/agents?fleet=" + name);
+        Value page = place.server().api().get("/agents?fleet=" + nameInGit);
         return ApiClient.at(page, "items").orElseThrow() instanceof Value.Sequence(var items)
                 ? items
                 : List.of();

@@ -87,4 +87,36 @@ class LostApprovalsTest {
         assertThat(objection(with(GUARDED), with(other))).isEmpty();
         assertThat(objection(with("{}"), with(other))).isEmpty();
     }
+
+    @Test
+    void movesIntoAFleetWithWavesAreHeldOnlyForSecondPersonApproval() {
+        String moved = "selector: {matchAttributes: {a: b}}\nrollout: {configPolicy: p}";
+        FleetLosses hundredMove =
+                candidate -> {
+                    FleetLosses.Losses losses = FleetLosses.Losses.NONE;
+                    for (int agent = 0; agent < 100; agent++) {
+                        losses = losses.plus(Optional.of("old"), Optional.of("f"), candidate);
+                    }
+                    return losses;
+                };
+        Optional<Snapshot> plain = Optional.of(with("{}"));
+
+        assertThat(MassRemoval.objection(plain, with("joining: waves", moved), hundredMove))
+                .isEmpty();
+        assertThat(
+                        MassRemoval.objection(plain, with("joining: immediate", moved), hundredMove)
+                                .map(Issue::message))
+                .get()
+                .asString()
+                .contains("moves 100 of the 100 agents", "immediately");
+        assertThat(
+                        MassRemoval.objection(
+                                        Optional.of(with(GUARDED)),
+                                        with(GUARDED + "joining: waves", moved),
+                                        hundredMove)
+                                .map(Issue::message))
+                .get()
+                .asString()
+                .contains("can bypass second-person approval");
+    }
 }
