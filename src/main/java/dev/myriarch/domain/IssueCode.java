@@ -130,7 +130,8 @@ public enum IssueCode {
     CONFIRMATION_NEEDED(
             Weight.ERROR,
             "The revision deletes all fleets, leaves more than half of the agents without a fleet, or"
-                    + " moves more than 50 agents to other fleets. Where policies require second-person approval,"
+                    + " moves more than 50 agents to fleets with joining: immediate."
+                    + " Where policies require second-person approval,"
                     + " moving any agent or removing that requirement also counts.",
             "fleets/linux.yaml is empty",
             "If it is an accident, such as an emptied file, correct it in the repository. If it is"
