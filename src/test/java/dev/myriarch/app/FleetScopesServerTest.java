@@ -416,8 +416,13 @@ final class FleetScopesServerTest {
     }
 
     private static OverviewStatsDto overview(String token) throws Exception {
+        HttpRequest request =
+                HttpRequest.newBuilder(server.url().resolve("/api/v1/stats/overview"))
+                        .header("Authorization", "Bearer " + token)
+                        .header("Prefer", "deprecated-fields=omit")
+                        .build();
         return OverviewStatsDto.read(
-                Json.read(send("GET", "/stats/overview", token, FORMATS.getFirst(), "").body()));
+                Json.read(CLIENT.send(request, HttpResponse.BodyHandlers.ofString()).body()));
     }
 
     @Test

@@ -52,9 +52,7 @@ final class ObjectDescriptionTest {
         for (ObjectReference.Entry entry : ObjectReference.entries(kind)) {
             List<String> path = CompleteObjects.steps(entry.path());
             for (Value.Mapping document : documents(kind)) {
-                // There is one distribution, so it says what a missing field says.
-                boolean only = entry.fallback().equals(Optional.of(entry.type()));
-                if (!only && CompleteObjects.has(document, path)) {
+                if (CompleteObjects.has(document, path)) {
                     Value without = CompleteObjects.changed(document, path, _ -> Optional.empty());
                     ParsedRepository parsed = CompleteObjects.read(without);
                     assertThat(
