@@ -81,8 +81,8 @@ final class Findings implements Rehearsal.Audience {
 
     @Override
     public void hear(Agent agent, Decision decision) {
-        // Updaters belong to a host whose collector is counted.
-        agents += agent.kind() == AgentKind.UPDATER ? 0 : 1;
+        // Updaters belong to a host whose collector is counted, and an SDK is no collector.
+        agents += agent.kind() == AgentKind.UPDATER || agent.kind() == AgentKind.SDK ? 0 : 1;
         AssignmentChange change = decision.change();
         Assignment before = agent.assignment();
         moves = moves.plus(before.fleet(), change.fleet(), candidate);

@@ -130,6 +130,35 @@ final class AgentServerTest {
     }
 
     @Test
+    void theHealthOfAnOfflineAgentIsUnknownUntilItIsBack() throws Exception {
+        listed(2, "edge-2", Map.of(), "a", 2);
+        AgentReports.health(
+                stored.agents, id(2), true, Json.read("{\"healthy\":true}"), SampleAgents.NOW);
+        assertThat(matching("q=edge-2&health=healthy")).hasSize(1);
+
+        stored.offline(id(2));
+
+        assertThat(matching("q=edge-2&health=healthy")).isEmpty();
+        assertThat(matching("q=edge-2&healthy=true")).isEmpty();
+        AgentSummaryDto offline = matching("q=edge-2&health=unknown").getFirst();
+        assertThat(offline.health()).isEqualTo("unknown");
+        assertThat(offline.healthy()).contains(true);
+        assertThat(Json.write(Json.read(server.get("/agents/facets?q=edge-2").body()).at("health")))
+                .contains("unknown")
+                .doesNotContain("healthy");
+
+        stored.online(id(2), SampleAgents.NOW.plusSeconds(3));
+
+        assertThat(matching("q=edge-2&health=healthy"))
+                .extracting(AgentSummaryDto::health)
+                .containsExactly("healthy");
+    }
+
+    private List<AgentSummaryDto> matching(String query) throws Exception {
+        return AgentSummaryPageDto.read(Json.read(server.get("/agents?" + query).body())).items();
+    }
+
+    @Test
     void theListIsFilteredOrderedAndPaged() throws Exception {
         Map<String, String> others = Map.of("site", "c", "os.type", "linux");
         listed(1, "edge-1", Map.of("site", "b=1", "os.type", "linux"), "", 1);
