@@ -46,6 +46,10 @@ final class ConfigDecider {
             draft.add(new AgentWrite.RemoteConfig(status));
             draft.agent(draft.agent().withRemoteConfig(status));
             statusEvent(draft, report);
+            if (report.status() == RemoteConfigStatus.APPLYING) {
+                draft.state(
+                        draft.state().withCollector(draft.state().collector().withHealthCause("")));
+            }
             if (report.status() == RemoteConfigStatus.FAILED
                     && report.hash().filter(draft.agent().wanted()::isFailed).isPresent()) {
                 FailedMark.store(draft, status);
@@ -80,7 +84,9 @@ final class ConfigDecider {
                         AgentEventType.CONFIG_FAILED,
                         report.error().isEmpty()
                                 ? "the configuration failed"
-                                : "the configuration failed: " + ShortCause.of(report.error()),
+                                : "the configuration failed: "
+                                        + ShortCause.of(
+                                                FailedMark.explained(draft, report.error())),
                         details);
             }
             case APPLYING, UNSET -> {}

@@ -56,12 +56,22 @@ final class FailedMark {
                 && agent.remoteConfig().get().status() == RemoteConfigStatus.FAILED;
     }
 
+    /** A supervisor's timeout does not say why the collector was unhealthy; its health does. */
+    static String explained(DecisionDraft draft, String error) {
+        String health = draft.state().collector().healthCause();
+        return error.equals("Config apply timeout exceeded") && !health.isEmpty()
+                ? error + ": " + health
+                : error;
+    }
+
     /** Stores the error and the time of a failed status with the mark of its hash. */
     static void store(DecisionDraft draft, Reported.RemoteConfig status) {
         draft.add(
                 new AgentWrite.Failed(
                         new ConfigFailure(
-                                status.hash().orElseThrow(), status.error(), status.at())));
+                                status.hash().orElseThrow(),
+                                explained(draft, status.error()),
+                                status.at())));
     }
 
     /** Sets the mark, or takes it away. */

@@ -24,6 +24,11 @@ final class HealthDecider {
     static void decide(DecisionDraft draft, HealthReport report) {
         draft.state().collector().restart().ifPresent(w -> RestartDecider.see(draft, w, report));
         store(draft, report, isNews(draft, report));
+        if (HealthPhase.of(report) == HealthPhase.RUNNING) {
+            String cause = report.healthy() ? "" : ShortCause.ofHealth(report.tree());
+            draft.state(
+                    draft.state().withCollector(draft.state().collector().withHealthCause(cause)));
+        }
     }
 
     /**

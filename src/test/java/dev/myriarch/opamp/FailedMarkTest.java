@@ -10,8 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentWrite;
+import dev.myriarch.agent.ConfigFailure;
+import dev.myriarch.base.Value;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.RemoteConfigStatus;
+import dev.myriarch.json.Json;
+import dev.myriarch.testing.RecordedFailures;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +87,32 @@ class FailedMarkTest {
                 .extracting(AgentEvent::type)
                 .containsExactly("config_applied", "config_recovered");
         assertThat(decision.state().agent().wanted().failed()).isEmpty();
+    }
+
+    @Test
+    void applyTimeoutIsStoredWithTheErrorOfTheUnhealthyComponent() {
+        String timeout = RecordedFailures.read("apply-timeout");
+        String refused = RecordedFailures.read("memory-limiter-health");
+        Value tree = Json.read("{\"healthy\":false,\"lastError\":\"%s\"}".formatted(refused));
+        AgentMessage.Report report =
+                new AgentMessage.Report(
+                        Optional.empty(),
+                        Optional.of(new AgentMessage.HealthReport(false, tree)),
+                        Optional.empty(),
+                        Optional.of(
+                                new AgentMessage.RemoteConfigReport(
+                                        Optional.of(NEW), RemoteConfigStatus.FAILED, timeout)),
+                        Optional.empty());
+        SessionState applying =
+                session(collector(Optional.of(NEW), reported(NEW, RemoteConfigStatus.APPLYING)));
+
+        assertThat(
+                        MessageDecider.decide(
+                                        applying, Fixture.message(8, report), Fixture.ORIGIN, NOW)
+                                .changes())
+                .contains(
+                        new AgentWrite.Failed(
+                                new ConfigFailure(NEW, timeout + ": " + refused, NOW)));
     }
 
     @Test

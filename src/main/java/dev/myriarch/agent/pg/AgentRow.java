@@ -158,16 +158,21 @@ final class AgentRow {
                         hash(row, "failed_config_hash").flatMap(hash -> failure(row, hash))));
     }
 
-    /** The last status comes first: a replica of an earlier version stores the error only there. */
+    /** A replica of an earlier version stores the error only with the last status. */
     private static Optional<ConfigFailure> failure(Row row, ConfigHash hash) {
+        Optional<ConfigFailure> stored =
+                row.optionalInstant("failed_config_at")
+                        .map(at -> new ConfigFailure(hash, row.text("failed_config_error"), at));
         boolean isLastStatus =
                 hash(row, "remote_config_hash").equals(Optional.of(hash))
                         && RemoteConfigStatus.FAILED
                                 .text()
                                 .equals(row.text("remote_config_status"));
-        String error = row.text(isLastStatus ? "remote_config_error" : "failed_config_error");
-        return row.optionalInstant(isLastStatus ? "remote_config_at" : "failed_config_at")
-                .map(at -> new ConfigFailure(hash, error, at));
+        return row.optionalInstant("remote_config_at")
+                .filter(at ->
+                        isLastStatus && stored.map(known -> at.isAfter(known.at())).orElse(true))
+                .map(at -> new ConfigFailure(hash, row.text("remote_config_error"), at))
+                .or(() -> stored);
     }
 
     private static Optional<ConfigHash> hash(Row row, String column) {
