@@ -1,4 +1,4 @@
-description: The backend is away for twenty seconds, so exporters do not get their data out.
+description: The backend is away for twenty seconds, so queues fill and the memory limiter refuses data.
 steps:
   - at: 15s
     do: unhealthy

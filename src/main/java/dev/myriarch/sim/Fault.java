@@ -17,9 +17,9 @@ record Fault(Kind kind, Duration duration) {
         CUT,
         /** All connections end at once, and everybody comes back at once. */
         STORM,
-        /** The collector crashes and is started again. */
+        /** The collector is killed and is started again. */
         CRASH,
-        /** An exporter does not get its data out. */
+        /** The memory limiter refuses data. */
         UNHEALTHY,
         /** The machine goes back to a snapshot from before its first configuration. */
         REVERT,

@@ -35,7 +35,7 @@ class DevFleetScenarioTest {
                                         && total(api, "configSync=in_sync") == 23
                                         && total(api, "configSync=failed") == 1);
                 assertThat(ApiClient.text(api.get("/agents?configSync=failed"), "items.0.cause"))
-                        .contains("port 4317 is already in use");
+                        .contains(":4317: bind: address already in use");
                 assertThat(server.process().output())
                         .contains("agents: 24 simulated; --agents 0 turns them off");
                 if (start.equals("second")) {

@@ -36,7 +36,7 @@ class SimulationScenarioTest {
             Value failed = api.get("/agents?configSync=failed");
             assertThat(ApiClient.text(failed, "items.0.hostname")).isEqualTo("ber-pos-01");
             assertThat(ApiClient.text(failed, "items.0.cause"))
-                    .contains("port 4317 is already in use");
+                    .contains(":4317: bind: address already in use");
             assertThat(count(api, "configProof=verified")).isEqualTo(23);
             assertThat(List.of("linux-hosts", "windows-hosts", "k8s-gateways"))
                     .allMatch(fleet -> count(api, "fleet=" + fleet) >= 3);

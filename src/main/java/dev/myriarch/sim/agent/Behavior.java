@@ -58,7 +58,7 @@ public record Behavior(
      * @param offlineChurn of hosts that go offline, in each minute
      * @param version of a collector that crashes, whatever its configuration; empty: none
      * @param configsContaining a configuration with this text fails always; empty: none
-     * @param reason what a collector says that fails with a configuration; empty for nothing
+     * @param reason the collector's exit error when a configuration fails; empty for a default
      */
     public record Failures(
             double config,

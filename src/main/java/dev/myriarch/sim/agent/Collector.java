@@ -4,6 +4,7 @@ import dev.myriarch.opamp.proto.ComponentHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Supplier;
@@ -123,12 +124,12 @@ final class Collector {
         return applying;
     }
 
-    /** It ends by itself. */
+    /** It is killed. */
     void crash(Instant at) {
         agenda.add(at, Step.CRASH);
     }
 
-    /** Its exporters do not get their data out for a while. */
+    /** Its memory limiter refuses data for a while. */
     void trouble(Instant at, Duration time) {
         agenda.add(at, Step.TROUBLE);
         agenda.add(at.plus(time), Step.RECOVER);
@@ -171,7 +172,7 @@ final class Collector {
             case CRASH -> {
                 if (!(life instanceof Life.None)) {
                     agenda.remove(Step.READY);
-                    crash("", now);
+                    crash(FailureTexts.Exit.killed(now), now);
                 }
             }
         }
@@ -192,8 +193,9 @@ final class Collector {
     }
 
     private void start(RemoteConfig present, Instant now) {
-        switch (configurations.read(present, host.group().behavior().validateConfig())) {
-            case Reading.Refused(String error) -> crash(error, now);
+        switch (read(present)) {
+            case Reading.Refused(String error) -> crash(FailureTexts.Exit.withError(error), now);
+            case Reading.Unreadable(String error) -> reports.add(new Report.Failed(error));
             case Reading.Runs runs -> {
                 life = new Life.Starting(runs, now);
                 reports.add(new Report.Health(health()));
@@ -204,12 +206,16 @@ final class Collector {
         }
     }
 
+    Reading read(RemoteConfig offer) {
+        return configurations.read(offer, host.group().behavior().validateConfig());
+    }
+
     private void ready(Instant now) {
         if (!(life instanceof Life.Starting(Reading.Runs runs, _))) {
             return;
         }
         if (config.filter(this::fails).isPresent()) {
-            crash(failures().reason(), now);
+            crash(FailureTexts.Exit.withError(reason(runs)), now);
             return;
         }
         life = new Life.Running(runs, now);
@@ -223,22 +229,31 @@ final class Collector {
                 || happens(failures().config(), "fails");
     }
 
-    private void crash(String reason, Instant now) {
-        // The reason comes first, where tables show it; the real supervisor leaves it to its log.
-        String because = reason.isEmpty() ? "" : reason + ": ";
-        life =
-                new Life.None(
-                        "%sAgent process PID=%d exited unexpectedly, exit code=1. Will restart in a bit..."
-                                .formatted(because, processId(now)));
+    /**
+     * A version that crashes no longer has the first receiver, unless the profile gives a reason.
+     */
+    private String reason(Reading.Runs runs) {
+        if (!failures().reason().isEmpty()) {
+            return failures().reason();
+        }
+        return runs.pipelines().values().stream()
+                .filter(parts -> version.get().equals(failures().version()) && !parts.isEmpty())
+                .findFirst()
+                .map(parts ->
+                        FailureTexts.unknownType(
+                                "receivers",
+                                parts.getFirst().replace("receiver:", ""),
+                                List.of("nop")))
+                .orElse(FailureTexts.BUSY_PORT);
+    }
+
+    private void crash(FailureTexts.Exit exit, Instant now) {
+        life = new Life.None(exit.asHealth(processId(now)));
         reports.add(new Report.Health(health()));
         if (applying) {
             applying = false;
             agenda.remove(Step.CONFIRM);
-            reports.add(
-                    new Report.Failed(
-                            because
-                                    + "Agent exited unexpectedly with exit code 1 while applying"
-                                    + " configuration"));
+            reports.add(new Report.Failed(exit.asStatus()));
         }
         agenda.add(now.plus(PAUSE), Step.START);
     }
@@ -255,7 +270,7 @@ final class Collector {
         }
         applying = false;
         if (!(life instanceof Life.Running)) {
-            reports.add(new Report.Failed("Config apply timeout exceeded"));
+            reports.add(new Report.Failed(FailureTexts.APPLY_TIMEOUT));
             return;
         }
         reports.add(new Report.Applied());
@@ -266,12 +281,7 @@ final class Collector {
 
     private void trouble(Instant now) {
         if (life instanceof Life.Running(Reading.Runs runs, Instant since)) {
-            life =
-                    new Life.Troubled(
-                            runs,
-                            since,
-                            now,
-                            "rpc error: code = Unavailable desc = connection refused");
+            life = new Life.Troubled(runs, since, now, FailureTexts.MEMORY_LIMITER);
             reports.add(new Report.Health(health()));
         }
     }

@@ -44,21 +44,16 @@ final class ConfigReading {
                 whole = Trees.merge(whole, document.toValue());
             }
         } catch (YamlException e) {
-            return refused(
-                    "retrieved value does not have unmarshalable YAML: yaml: " + e.located());
+            return new Reading.Unreadable(FailureTexts.notYaml(e.line()));
         }
         if (!(resolved(whole) instanceof Value.Mapping config)) {
-            return refused("the configuration is not a map");
+            return new Reading.Unreadable(FailureTexts.NOT_A_MAP);
         }
         ConfigReading reading = new ConfigReading(config, components);
         return reading.problem()
                 .filter(_ -> strict)
                 .<Reading>map(Reading.Refused::new)
                 .orElseGet(reading::runs);
-    }
-
-    private static Reading refused(String problem) {
-        return new Reading.Refused("cannot get the configuration: " + problem);
     }
 
     private Reading runs() {
@@ -92,18 +87,14 @@ final class ConfigReading {
         for (String kind : Components.KINDS) {
             for (String id : Trees.map(config, kind).keySet()) {
                 if (!components.has(kind, Defaults.type(id))) {
-                    return Optional.of(
-                            "'%s' unknown type: \"%s\" for id: \"%s\" (valid values: %s)"
-                                    .formatted(kind, Defaults.type(id), id, components.of(kind)));
+                    return Optional.of(FailureTexts.unknownType(kind, id, components.of(kind)));
                 }
             }
         }
-        if (pipelines().isEmpty()) {
-            return Optional.of("service::pipelines: service must have at least one pipeline");
-        }
         for (String id : extensions()) {
             if (!Trees.map(config, "extensions").containsKey(id)) {
-                return notConfigured("service::extensions", "extension", id);
+                return Optional.of(
+                        FailureTexts.notConfigured("service::extensions", "extension", id));
             }
         }
         return pipelines().entrySet().stream()
@@ -117,23 +108,18 @@ final class ConfigReading {
             List<String> ids = ids(settings, role);
             String singular = role.substring(0, role.length() - 1);
             if (ids.isEmpty() && !role.equals("processors")) {
-                return Optional.of("%s: must have at least one %s".formatted(place, singular));
+                return Optional.of(FailureTexts.missingRole(place, singular));
             }
             for (String id : ids) {
                 boolean connector =
                         !role.equals("processors")
                                 && Trees.map(config, "connectors").containsKey(id);
                 if (!connector && !Trees.map(config, role).containsKey(id)) {
-                    return notConfigured(place, singular, id);
+                    return Optional.of(FailureTexts.notConfigured(place, singular, id));
                 }
             }
         }
         return Optional.empty();
-    }
-
-    private static Optional<String> notConfigured(String place, String kind, String id) {
-        return Optional.of(
-                "%s: references %s \"%s\" which is not configured".formatted(place, kind, id));
     }
 
     /** With the variables of a host that has none: defaults, and a word for what has no default. */

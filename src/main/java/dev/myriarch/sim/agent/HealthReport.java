@@ -10,6 +10,7 @@ final class HealthReport {
     private static final String OK = "StatusOK";
     private static final String STARTING = "StatusStarting";
     private static final String STOPPED = "StatusStopped";
+    private static final String LIMITER = "processor:memory_limiter";
 
     private HealthReport() {}
 
@@ -53,18 +54,20 @@ final class HealthReport {
         return health.build();
     }
 
-    /** It runs, but an exporter of every pipeline does not get its data out. */
+    /** It runs, but the memory limiter of every pipeline refuses data; one without it gets one. */
     static ComponentHealth troubled(Reading.Runs config, Instant since, Instant now, String error) {
         ComponentHealth.Builder health = running(config, since).toBuilder();
         String status = "StatusRecoverableError";
         config.pipelines()
                 .forEach((id, parts) -> {
                     ComponentHealth.Builder pipeline = pipeline(parts, OK, since).toBuilder();
-                    parts.stream()
-                            .filter(part -> part.startsWith("exporter:"))
-                            .forEach(part ->
-                                    pipeline.putComponentHealthMap(
-                                            part, status(status, now).setLastError(error).build()));
+                    String limiter =
+                            parts.stream()
+                                    .filter(part -> part.startsWith(LIMITER))
+                                    .findFirst()
+                                    .orElse(LIMITER);
+                    pipeline.putComponentHealthMap(
+                            limiter, status(status, now).setLastError(error).build());
                     pipeline.setHealthy(false).setStatus(status).setLastError(error);
                     health.putComponentHealthMap("pipeline:" + id, pipeline.build());
                 });

@@ -22,4 +22,7 @@ sealed interface Reading {
      * @param error as the collector writes it to its log
      */
     record Refused(String error) implements Reading {}
+
+    /** The supervisor cannot merge it, and leaves the collector alone. */
+    record Unreadable(String error) implements Reading {}
 }

@@ -214,6 +214,11 @@ public final class Supervisor implements SimulatedAgent {
                 !renamed && remote.filter(each -> each.body().equals(offer.body())).isPresent();
         renamed = false;
         remote = Optional.of(offer);
+        if (collector.read(offer) instanceof Reading.Unreadable(String error)) {
+            outgoing.add(new Effect.Count(Effect.Event.CONFIG_FAILED));
+            tellStatus(RemoteConfigStatuses.RemoteConfigStatuses_FAILED, error, now);
+            return;
+        }
         if (known && collector.isApplying()) {
             return;
         }

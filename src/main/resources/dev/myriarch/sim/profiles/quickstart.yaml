@@ -8,7 +8,7 @@ behavior:
   startupDuration: 200ms-1s
   # For a change that is valid and fails only on the hosts, as README shows it.
   failConfigsContaining: "0.0.0.0:22"
-  failureReason: port 22 is already in use
+  failureReason: 'cannot start pipelines: failed to start "otlp" receiver: listen tcp 0.0.0.0:22: bind: permission denied'
 groups:
   - name: broken
     count: 1
@@ -18,7 +18,7 @@ groups:
     attributes: {site.type: edge, env: prod}
     behavior:
       failConfigsContaining: receivers
-      failureReason: port 4317 is already in use
+      failureReason: 'cannot start pipelines: failed to start "otlp" receiver: listen tcp 127.0.0.1:4317: bind: address already in use'
   - name: edge
     weight: 9
     os: linux

@@ -28,16 +28,13 @@ class RecordedSupervisorTest {
                             "with its first offer, and once before it, the real one tells the text"
                                     + " that it is about to start; ours tells what has run"),
                     new Known(
-                            "(health|status) .*: error is .*, simulated 'exporters' unknown type",
-                            "ours says why, which the real one leaves to the log of the host"),
+                            "(health|status) .*: error is (Agent [^\\n]*), simulated \\2\\nCollector log tail:",
+                            "ours adds the crash log snippet, which 0.149.0 does not have"),
                     new Known(
                             "health StatusStopping: (extensions|pipeline:)|025.0 health"
                                     + " StatusStopping in the end|053.0 health StatusStopping in"
                                     + " the end",
                             "the real one tells in between how far its collector is"),
-                    new Known(
-                            "exit code=-1.*, simulated .*exit code=1",
-                            "no signal ends a simulated process"),
                     new Known(
                             "b-002.0 health StatusStopping: only the real one",
                             "ours does not wait for its collector when it ends"));

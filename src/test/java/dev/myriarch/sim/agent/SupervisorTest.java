@@ -77,7 +77,7 @@ class SupervisorTest {
                             .isEqualTo(RemoteConfigStatuses.RemoteConfigStatuses_FAILED);
                     assertThat(failed.getRemoteConfigStatus().getErrorMessage())
                             .contains("unknown type: \"doesnotexist\"")
-                            .endsWith("while applying configuration");
+                            .startsWith("Agent exited unexpectedly with exit code 1");
                 });
         assertThat(crashing.stream().filter(m -> m.getHealth().getLastError().contains("exited")))
                 .hasSize(3);
