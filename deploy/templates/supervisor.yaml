@@ -22,7 +22,8 @@ agent:
   validate_config: true
   automatic_config_rollback: true # @@SINCE 0.159.0@@
   collector_crash_log_snippet_kib: 3 # @@SINCE 0.157.0@@
-  stop_grace_period: 30s # @@SINCE 0.164.1@@
+  # Counts against config_apply_timeout, which must also cover the start of the next collector. # @@SINCE 0.164.1@@
+  stop_grace_period: 15s # @@SINCE 0.164.1@@
   startup_fallback_configs: ['@@FALLBACK_BASE@@', '@@HEALTH_CONFIG@@', '@@FALLBACK_CONFIG@@'] # @@SINCE 0.159.0@@
   description:
     non_identifying_attributes:

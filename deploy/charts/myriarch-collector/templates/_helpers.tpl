@@ -91,7 +91,7 @@ agent:
   collector_crash_log_snippet_kib: 3
   {{- end }}
   {{- if semverCompare ">=0.164.1-0" .Values.supervisor.tag }}
-  stop_grace_period: 30s
+  stop_grace_period: 15s
   {{- end }}
   description:
     non_identifying_attributes:

@@ -143,7 +143,7 @@ final class LostLogsScenarioTest {
             selector: {matchAttributes: {ring: canary}}
             checks:
               - name: volume
-                prometheus: {url: "http://127.0.0.1:%d", query: 'sum(rate(otelcol_receiver_accepted_log_records_total{host=~"[[ hosts ]]"}[5s]))'}
+                prometheus: {url: "http://127.0.0.1:%d", query: 'sum(rate(otelcol_receiver_accepted_log_records{host=~"[[ hosts ]]"}[5s]))'}
                 passWhen: ratio > 0.8
                 interval: 1s
                 timeout: 4s

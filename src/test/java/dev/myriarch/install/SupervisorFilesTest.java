@@ -10,6 +10,7 @@ import dev.myriarch.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -77,6 +78,21 @@ class SupervisorFilesTest {
     void templateHasAKeyOnlyForVersionsThatKnowIt(String key, String with, String without) {
         assertThat(template(with)).containsKey(key);
         assertThat(template(without)).doesNotContainKey(key);
+    }
+
+    /**
+     * The apply timer also runs while the previous collector stops, which a dead backend delays.
+     */
+    @Test
+    void applyTimeoutCoversTheSlowestStopAndTheSlowestStart() {
+        Value file = parse(SupervisorFile.render("0.164.1", Map.of()));
+
+        assertThat(duration(file, "stop_grace_period").plus(duration(file, "bootstrap_timeout")))
+                .isLessThanOrEqualTo(duration(file, "config_apply_timeout"));
+    }
+
+    private static Duration duration(Value file, String key) {
+        return Duration.parse("PT" + ApiClient.text(file, "agent." + key));
     }
 
     private static Map<String, Value> template(String version) {
