@@ -150,6 +150,14 @@ final class RealFleet implements AutoCloseable {
         return running(text);
     }
 
+    /** Waits until so many hosts have reported their configuration as applied. */
+    void awaitInSync(int count) {
+        Await.patiently(
+                () -> "%d hosts of %s are in sync: %s".formatted(count, name, agents()),
+                SOON,
+                () -> agents().stream().filter(agent -> ApiClient.text(agent, "configSync").equals("in_sync")).count() == count);
+    }
+
     private List<String> running(String text) {
         return agents().stream()
                 .filter(agent -> ApiClient.text(agent, "status").equals("online"))

@@ -97,7 +97,8 @@ class RolloutScenarioTest {
     /** The fleet with this name, once both its hosts run what Git has. */
     private RealFleet fleet(String name) {
         RealFleet fleet = Optional.ofNullable(fleets.get(name)).orElseThrow();
-        assertThat(fleet.awaitRunning("timeout: 1s", 2)).hasSize(2);
+        fleet.awaitInSync(2);
+        fleet.awaitRunning("timeout: 1s", 2);
         return fleet;
     }
 
@@ -134,8 +135,9 @@ class RolloutScenarioTest {
                 .containsExactlyInAnyOrder("failed", "pending");
         Value canary = rollouts().targetList(paused).getFirst();
         assertThat(ApiClient.text(canary, "reason")).isEqualTo("config_failed");
-        assertThat(ApiClient.text(canary, "lastError")).contains("rejected");
-        assertThat(fleet.awaitRunning("timeout: 1s", 1)).isEqualTo(rollouts().hosts(paused, 1));
+        assertThat(ApiClient.text(canary, "lastError")).contains("rejected", "tiemout");
+        // The supervisor validates first, so the canary's collector keeps running too.
+        fleet.awaitRunning("timeout: 1s", 2);
 
         fleet.commit("timeout: 2s");
 
