@@ -20,6 +20,10 @@ import java.util.TreeMap;
 final class RealFleet implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(2);
 
+    /** Ten hosts replace their collectors at once; one that takes longer reports a failure. */
+    private static final Duration APPLY_TIMEOUT =
+            Duration.ofSeconds(Integer.getInteger("fleet.applyTimeoutSeconds", 5));
+
     private final Place place;
     private final String name;
     private final String policy;
@@ -60,10 +64,11 @@ final class RealFleet implements AutoCloseable {
         try {
             Supervisor.Setup setup =
                     Supervisor.Setup.of(
-                            place.peers(),
-                            place.server().url(),
-                            place.server().enrollmentToken(),
-                            Files.createDirectories(place.folder().resolve(host)));
+                                    place.peers(),
+                                    place.server().url(),
+                                    place.server().enrollmentToken(),
+                                    Files.createDirectories(place.folder().resolve(host)))
+                            .withApplyTimeout(APPLY_TIMEOUT);
             Optional.ofNullable(hosts.put(host, Supervisor.start(setup.withHostName(host))))
                     .ifPresent(Supervisor::close);
         } catch (IOException e) {
@@ -155,7 +160,13 @@ final class RealFleet implements AutoCloseable {
         Await.patiently(
                 () -> "%d hosts of %s are in sync: %s".formatted(count, name, agents()),
                 SOON,
-                () -> agents().stream().filter(agent -> ApiClient.text(agent, "configSync").equals("in_sync")).count() == count);
+                () ->
+                        agents().stream()
+                                        .filter(agent ->
+                                                ApiClient.text(agent, "configSync")
+                                                        .equals("in_sync"))
+                                        .count()
+                                == count);
     }
 
     private List<String> running(String text) {

@@ -143,7 +143,7 @@ class WebhookExecutorScenarioTest {
                     - {name: first, selector: {matchAttributes: {host.name: alpha}}}
                     - {name: second, selector: {matchAttributes: {host.name: beta}}}
                   healthWait: 2s
-                  applyTimeout: 60s
+                  applyTimeout: 40s
                   onFailure: rollback
                 ---
                 apiVersion: myriarch.dev/v1alpha1

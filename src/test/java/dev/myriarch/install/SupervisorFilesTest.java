@@ -85,7 +85,7 @@ class SupervisorFilesTest {
      */
     @Test
     void applyTimeoutCoversTheSlowestStopAndTheSlowestStart() {
-        Value file = parse(SupervisorFile.render("0.164.1", Map.of()));
+        Value file = parse(SupervisorFile.render("0.164.1", Map.of("SITE_ID", "1")));
 
         assertThat(duration(file, "stop_grace_period").plus(duration(file, "bootstrap_timeout")))
                 .isLessThanOrEqualTo(duration(file, "config_apply_timeout"));
