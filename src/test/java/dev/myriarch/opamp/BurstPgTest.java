@@ -147,10 +147,10 @@ class BurstPgTest {
                         .addNonIdentifyingAttributes(AgentMessages.attribute("host.name", "copy"))
                         .build();
 
+        // A starting supervisor gets its new UID from the second response on.
+        Desk.answer(copy, first.toBuilder().setAgentDescription(elsewhere).build());
         for (AgentToServer message :
-                List.of(
-                        first.toBuilder().setAgentDescription(elsewhere).build(),
-                        health(Replay.SUPERVISOR, 1))) {
+                List.of(health(Replay.SUPERVISOR, 1), health(Replay.SUPERVISOR, 2))) {
             assertThat(Desk.answer(copy, message).hasAgentIdentification()).isTrue();
         }
 
