@@ -4,12 +4,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The differences from a release that are accepted. In the file, each paragraph is a reason in
  * {@code #} lines, followed by the lines of the comparison that it explains.
  */
 record AcceptedBreaks(List<String> breaks) {
+    private static final Pattern FORMER_VALUE =
+            Pattern.compile("(?:: the value|: (?:operationId|permission) is .*, was) (\\S+)");
+
     /** Names that a later release uses for something else. */
     static AcceptedBreaks ofInterfaces(Release release) {
         return read(release.directory().resolve("accepted-breaks.txt"));
@@ -37,6 +42,21 @@ record AcceptedBreaks(List<String> breaks) {
             }
         }
         return new AcceptedBreaks(breaks);
+    }
+
+    /** The breaks whose former name or value the upgrade notes do not mention in backticks. */
+    List<String> missingFrom(String upgradeNotes) {
+        return breaks.stream()
+                .filter(line -> !upgradeNotes.contains("`" + formerName(line) + "`"))
+                .toList();
+    }
+
+    private static String formerName(String line) {
+        Matcher value = FORMER_VALUE.matcher(line);
+        if (value.find()) {
+            return value.group(1);
+        }
+        return line.replaceFirst(": .*", "").replaceFirst(".*[ .]", "");
     }
 
     /** The breaks that are not accepted, and the accepted ones that do not occur. */

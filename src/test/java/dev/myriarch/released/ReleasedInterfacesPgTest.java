@@ -38,6 +38,13 @@ class ReleasedInterfacesPgTest {
 
     @ParameterizedTest
     @MethodSource("dev.myriarch.released.Release#all")
+    void upgradeNotesNameEveryAcceptedBreak(Release release) {
+        String notes = Release.read(Path.of("docs/operate/upgrades.md"));
+        assertThat(AcceptedBreaks.ofInterfaces(release).missingFrom(notes)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.myriarch.released.Release#all")
     void snapshotHasEveryKindOfInterface(Release release) {
         assertThat(release.snapshot().text()).isEqualTo(Release.read(release.snapshotFile()));
         for (String kind : List.of("api", "command", "gitops", "issue code", "metric", "setting")) {

@@ -9,9 +9,12 @@ import java.nio.file.Path;
  */
 final class ServerFiles {
     static final String SETTINGS = "myriarchd.yaml";
-    static final String DSN = "dsn";
-    static final String TOKEN = "test-bootstrap-token";
+
+    /** Recorded settings and databases depend on these three values. */
     static final String ADMIN_TOKEN = "myra_" + "test".repeat(8);
+
+    private static final String DSN = "dsn";
+    private static final String TOKEN = "test-bootstrap-token";
 
     private ServerFiles() {}
 
@@ -22,8 +25,7 @@ final class ServerFiles {
      */
     static Path write(Path directory, String prefix, String dsn, Snapshot interfaces)
             throws IOException {
-        Files.writeString(directory.resolve(DSN), dsn);
-        Files.writeString(directory.resolve(TOKEN), ADMIN_TOKEN);
+        writeSecrets(directory, dsn);
         return Files.writeString(
                 directory.resolve(SETTINGS),
                 """
@@ -45,6 +47,11 @@ final class ServerFiles {
                                 prefix,
                                 key(interfaces, "auth.bootstrapAdmin", "apiTokenFile", "tokenFile"),
                                 prefix + TOKEN));
+    }
+
+    static void writeSecrets(Path directory, String dsn) throws IOException {
+        Files.writeString(directory.resolve(DSN), dsn);
+        Files.writeString(directory.resolve(TOKEN), ADMIN_TOKEN);
     }
 
     private static String key(Snapshot interfaces, String section, String key, String formerKey) {

@@ -50,6 +50,10 @@ final class Snapshot {
         return entries.containsKey(name);
     }
 
+    Optional<String> attribute(String name, String key) {
+        return Optional.ofNullable(entries.get(name)).map(attributes -> attributes.get(key));
+    }
+
     /** The nearest entry that contains the named one. */
     Optional<String> parent(String name) {
         for (int end = name.length() - 1; end > 0; end--) {

@@ -149,6 +149,21 @@ class SnapshotComparisonTest {
                 .hasMessage("no reason is given for: a: is gone");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    api GET /a: permission is new, was old
+                    api GET /a response 200 json.state: the value old is gone
+                    api GET /a response 200 json.old: type is object, was string
+                    """)
+    void upgradeNotesMustMentionTheFormerName(String line) {
+        AcceptedBreaks accepted = new AcceptedBreaks(List.of(line));
+        assertThat(accepted.missingFrom("`new` replaces `old`")).isEmpty();
+        assertThat(accepted.missingFrom("`new` replaces the old one")).containsExactly(line);
+    }
+
     private static List<String> apiBreaks(String before, String after) {
         assertThat(CONTRACT).contains(before);
         return SnapshotComparison.breaks(api(CONTRACT), api(CONTRACT.replace(before, after)));

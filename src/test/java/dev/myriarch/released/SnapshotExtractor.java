@@ -18,6 +18,18 @@ import picocli.CommandLine;
  * left out; for the current build, the comparison then reports it as gone.
  */
 final class SnapshotExtractor {
+    /** The type that a deprecated setting accepts, by the form of its conversion. */
+    private static final Map<String, String> CONVERTED_TYPES =
+            Map.of(
+                    "DEV_USER",
+                    "text",
+                    "ROLE_BY_GROUP",
+                    "map",
+                    "URL_PREFIXES",
+                    "list",
+                    "HOSTS_BY_SECRET",
+                    "map");
+
     private final ProductClasses product;
     private final Snapshot snapshot = new Snapshot();
 
@@ -83,6 +95,9 @@ final class SnapshotExtractor {
 
     private void addSettings() {
         addSettings("myriarchd", product.callStatic("ConfigLoader", "settings"));
+        if (product.has("SettingAlias")) {
+            addDeprecatedSettings();
+        }
         if (product.has("UpdaterSettings")) {
             Object reader = product.constant("UpdaterSettings", "READER");
             addSettings("myriarch-updater", call(reader, "settings"));
@@ -91,14 +106,40 @@ final class SnapshotExtractor {
 
     private void addSettings(String program, Object settings) {
         for (Object setting : list(settings)) {
-            Map<String, String> attributes = Direction.INPUT.attributes(false);
-            attributes.put("type", (String) call(setting, "type"));
-            String variable = (String) call(setting, "variable");
-            if (!variable.isEmpty()) {
-                attributes.put("variable", variable);
-            }
-            snapshot.add("setting " + program + " " + call(setting, "path"), attributes);
+            addSetting(
+                    "setting " + program + " " + call(setting, "path"),
+                    (String) call(setting, "type"),
+                    (String) call(setting, "variable"));
         }
+    }
+
+    /** A renamed setting has the type of its replacement. */
+    private void addDeprecatedSettings() {
+        Object environment =
+                ProductClasses.create(
+                        product.type("config.Environment"), List.of(Map.class), Map.of());
+        for (Object alias : list(product.constant("SettingAlias", "ALL"))) {
+            Object name = call(alias, "name");
+            String type = CONVERTED_TYPES.get(call(alias, "form").toString());
+            if (type == null) {
+                String replacement = "setting myriarchd " + call(alias, "replacement");
+                type = snapshot.attribute(replacement, "type").orElse("unknown");
+            }
+            boolean hasVariable = (Boolean) call(alias, "hasVariable");
+            addSetting(
+                    "setting myriarchd " + name,
+                    type,
+                    hasVariable ? (String) call(environment, "variable", name) : "");
+        }
+    }
+
+    private void addSetting(String name, String type, String variable) {
+        Map<String, String> attributes = Direction.INPUT.attributes(false);
+        attributes.put("type", type);
+        if (!variable.isEmpty()) {
+            attributes.put("variable", variable);
+        }
+        snapshot.add(name, attributes);
     }
 
     private void addGitOps() {

@@ -121,7 +121,8 @@ class StoredDatabasePgTest {
     }
 
     private void writeServerFiles(ServerRecording recording) throws IOException {
-        ServerFiles.write(directory, "", Build.dsn(database), Release.all().getLast().snapshot());
+        Files.copy(recording.settings(), directory.resolve(ServerFiles.SETTINGS));
+        ServerFiles.writeSecrets(directory, Build.dsn(database));
         Files.createDirectories(directory.resolve("repository"));
         Files.copy(recording.objects(), directory.resolve(ServerProcess.OBJECTS));
     }
