@@ -196,6 +196,36 @@ class JoiningPgTest {
     }
 
     @Test
+    void upgradedDatabaseForgetsRollbackThatWasFixed() {
+        rollBack();
+        for (String mark : List.of("fixed", "later")) {
+            commit(mark, repository("f", mark));
+            finish();
+        }
+        forgetBaselines();
+        commit("r5", repository("f", "next"));
+        enroll(replica(new WatchedDatabase(fleet.database())), 3);
+
+        assertThat(offers(3)).containsExactly("next-host-3");
+    }
+
+    @Test
+    void rolloutForOtherHostsDoesNotReleaseRolledBackChange() {
+        rollBack();
+        suffix =
+                "-"
+                        + PER_HOST
+                        + "[[ if eq (index .agent.attributes `host.name`) `host-0` ]]-own[[ end ]]";
+        commit("r3", repository("f", "bad"));
+        finish();
+        enroll(3);
+        run();
+
+        assertThat(offers(0, 1, 3)).containsExactly("bad-host-0-own", "good-host-1", "good-host-3");
+        assertThat(fleet.rollouts().live()).isEmpty();
+    }
+
+    @Test
     void immediateGivesNewAndMovedAgentsTheActiveRevision() {
         start("");
         commit("r2", repository("f", "next"));

@@ -26,7 +26,11 @@ public final class BaselineStorePg implements BaselineStore {
               AND a.assigned_config_hash IS DISTINCT FROM a.desired_config_hash AND a.assignment_error = ''\
             """;
 
-    /** One statement, so that revision, baselines and rollouts are of the same moment. */
+    /**
+     * One statement, so that revision, baselines and rollouts are of the same moment. After an
+     * upgrade it reads every rollout of a fleet, so it looks at agents and targets only from the
+     * last completed one on.
+     */
     private static final String READ =
             """
             SELECT s.applied_revision, s.applied_at, f.fleet, b.good_revision, b.stopped_rollout,
@@ -34,8 +38,10 @@ public final class BaselineStorePg implements BaselineStore {
               r.id, r.to_ref, r.status NOT IN ('completed', 'aborted', 'rolled_back', 'superseded') AS live,
               CASE
                 WHEN r.status IN ('rolling_back', 'rolled_back', 'failed', 'aborted') THEN 'STOPPED'
-                WHEN r.id = b.counted_rollout AND r.status = 'superseded' THEN 'UNDECIDED'
+                WHEN r.status = 'superseded' AND (r.id = b.counted_rollout OR r.overtaken) THEN 'UNDECIDED'
                 WHEN r.id = b.counted_rollout AND r.status = 'completed' THEN 'COMPLETED'
+                WHEN r.status = 'completed' AND b.stopped_rollout IS NULL AND NOT r.any_stopped THEN 'COMPLETED'
+                WHEN r.status = 'completed' AND r.overtaken THEN 'PARTLY_COMPLETED'
                 WHEN r.status = 'completed' THEN CASE WHEN (
                     SELECT true FROM agents a
                     WHERE a.fleet_name = f.fleet AND %s AND a.created_at < r.created_at
@@ -52,26 +58,28 @@ public final class BaselineStorePg implements BaselineStore {
             LEFT JOIN (SELECT name FROM gitops_objects WHERE kind = 'Fleet'
               UNION SELECT fleet FROM fleet_baselines) AS f (fleet) ON true
             LEFT JOIN fleet_baselines b ON b.fleet = f.fleet
-            LEFT JOIN LATERAL (SELECT id, to_ref, status, created_at FROM rollouts
-              WHERE fleet = f.fleet AND kind = 'config'
-                AND (created_at, id) >= (COALESCE(b.counted_at, '-infinity'), b.counted_rollout)
-              OFFSET 0) r ON true
+            LEFT JOIN LATERAL (SELECT id, to_ref, status, created_at,
+                bool_or(status IN ('rolled_back', 'aborted')) OVER () AS any_stopped,
+                created_at < max(created_at) FILTER (WHERE status = 'completed') OVER () AS overtaken
+              FROM rollouts WHERE fleet = f.fleet AND kind = 'config'
+                AND (created_at, id) >= (COALESCE(b.counted_at, '-infinity'), b.counted_rollout)) r ON true
             ORDER BY r.created_at, r.id
             """
                     .formatted(WAITING);
 
+    /** Where an agent waits, the other two facts decide nothing and are not read. */
     private static final String MEMBERS =
             """
-            SELECT f.fleet,
-              (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND %s LIMIT 1) IS NOT NULL AS waiting,
-              CASE WHEN (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND a.config_sync = 'in_sync' LIMIT 1)
+            SELECT f.fleet, w.waiting IS NOT NULL AS waiting,
+              CASE WHEN w.waiting OR (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND a.config_sync = 'in_sync' LIMIT 1)
                 THEN false
                 ELSE (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND a.config_sync = 'failed' LIMIT 1)
                   IS NOT NULL END AS rejected,
-              (SELECT true FROM rollout_targets t WHERE t.rollout_id = f.stopped::uuid
+              CASE WHEN w.waiting THEN false ELSE (SELECT true FROM rollout_targets t WHERE t.rollout_id = f.stopped::uuid
                 AND (SELECT a.fleet_name = f.fleet AND a.assigned_config_hash <> t.to_ref
-                  FROM agents a WHERE a.id = t.agent_id) LIMIT 1) IS NOT NULL AS reverted
+                  FROM agents a WHERE a.id = t.agent_id) LIMIT 1) IS NOT NULL END AS reverted
             FROM unnest(?::text[], ?::text[]) AS f (fleet, stopped)
+            LEFT JOIN LATERAL (SELECT true AS waiting FROM agents a WHERE a.fleet_name = f.fleet AND %s LIMIT 1) w ON true
             """
                     .formatted(WAITING);
 
