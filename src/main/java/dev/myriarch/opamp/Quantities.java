@@ -72,7 +72,10 @@ final class Quantities {
                 || (!bytes(example).isEmpty() && !bytes(reported).isEmpty());
     }
 
-    /** Components replace zero with their default, and keep numbers in narrower types. */
+    /**
+     * Components replace zero with their default, clear a deprecated setting once they have
+     * migrated it, and keep numbers in narrower types.
+     */
     private static Match numbers(BigDecimal offered, BigDecimal reported) {
         if (offered.compareTo(reported) == 0) {
             return Match.SAME;
@@ -86,7 +89,9 @@ final class Quantities {
                         || offered.doubleValue() == reported.doubleValue();
         // A negative number wraps around in an unsigned setting.
         boolean wrapped = offered.signum() < 0 && reported.doubleValue() >= Integer.MAX_VALUE;
-        return offered.signum() == 0 || narrowed || wrapped ? Match.UNSURE : Match.DIFFERENT;
+        return offered.signum() == 0 || reported.signum() == 0 || narrowed || wrapped
+                ? Match.UNSURE
+                : Match.DIFFERENT;
     }
 
     private static boolean isEqual(Optional<BigDecimal> one, Optional<BigDecimal> other) {

@@ -1,11 +1,8 @@
 package dev.myriarch.opamp;
 
 import dev.myriarch.agent.ConfigProof;
-import dev.myriarch.agent.ConfigProof.Difference;
-import dev.myriarch.agent.ConfigProof.Result;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.ConfigHash;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +22,7 @@ import org.jspecify.annotations.Nullable;
  * nothing. Confined to one comparison; the entry is pure.
  */
 final class RunningConfig {
-    private static final int MAX_LISTED = 50;
-    private static final int MAX_TEXT = 200;
-
-    private final List<Difference> differences = new ArrayList<>();
-    private final List<Difference> unsure = new ArrayList<>();
-    private final List<String> leftOut = new ArrayList<>();
+    private final ProofBuilder proof = new ProofBuilder();
     private final Set<String> masks;
 
     private RunningConfig(Set<String> masks) {
@@ -61,31 +53,7 @@ final class RunningConfig {
         comparison.compare(
                 offer.get().tree(), offer.get().hidden(), reported, new ConfigPath(List.of()));
         comparison.addedPipelines(offer.get().tree(), reported);
-        return comparison.proof(offerHash, reportHash);
-    }
-
-    private ConfigProof proof(ConfigHash offer, ConfigHash report) {
-        List<String> absent = leftOut.stream().limit(MAX_LISTED).toList();
-        if (!differences.isEmpty()) {
-            List<Difference> listed = differences.stream().limit(MAX_LISTED).toList();
-            return new ConfigProof(Result.DIFFERS, offer, report, listed, absent);
-        }
-        if (unsure.isEmpty()) {
-            Result result = absent.isEmpty() ? Result.VERIFIED : Result.LEFT_OUT;
-            return new ConfigProof(result, offer, report, List.of(), absent);
-        }
-        Difference first = unsure.getFirst();
-        String reason =
-                "the collector may have respelt %s%s: offered \"%s\", reported \"%s\""
-                        .formatted(
-                                first.path(),
-                                unsure.size() > 1
-                                        ? " and %d more".formatted(unsure.size() - 1)
-                                        : "",
-                                first.offered(),
-                                first.reported());
-        return new ConfigProof(
-                Result.UNKNOWN, offer, report, List.of(), absent, reason, ConfigProof.RULES);
+        return comparison.proof.build(offerHash, reportHash);
     }
 
     private void compare(Value offered, Value hidden, Value reported, ConfigPath path) {
@@ -172,7 +140,7 @@ final class RunningConfig {
                     && !isDefault(value)
                     && !name.contains("$")
                     && !SameScalar.text(value).contains("${")) {
-                note(Match.DIFFERENT, path.with(name), SameScalar.text(shown), "");
+                proof.note(Match.DIFFERENT, path.with(name), SameScalar.text(shown), "");
             } else {
                 child(value, shown, other, path.with(name));
             }
@@ -185,7 +153,8 @@ final class RunningConfig {
         } else if (path.isSection()) {
             compare(offered, hidden, Value.emptyMapping(), path);
         } else if (path.isComponent() || path.isPipeline()) {
-            note(Match.DIFFERENT, path, isNothing(offered) ? "{}" : SameScalar.text(hidden), "");
+            proof.note(
+                    Match.DIFFERENT, path, isNothing(offered) ? "{}" : SameScalar.text(hidden), "");
         } else if (!isNothing(offered)) {
             absent(offered, path);
         }
@@ -202,7 +171,7 @@ final class RunningConfig {
             absent(offered, path);
         } else if (!masks.contains(SameScalar.text(reported))) {
             Match match = SameScalar.compare(offered, hidden, reported, path);
-            note(match, path, SameScalar.text(hidden), SameScalar.text(reported));
+            proof.note(match, path, SameScalar.text(hidden), SameScalar.text(reported));
         }
     }
 
@@ -213,7 +182,7 @@ final class RunningConfig {
             names(ScalarLists.pair(offered, hidden, reported, path), hidden, reported, path);
             return;
         }
-        int before = differences.size();
+        int before = proof.differenceCount();
         for (int i = 0; i < offered.size(); i++) {
             if (i >= reported.size()) {
                 absent(offered.get(i), path.with(String.valueOf(i)));
@@ -227,9 +196,7 @@ final class RunningConfig {
         }
         // The collector may have added or merged entries, which shifts the positions.
         if (offered.size() != reported.size()) {
-            List<Difference> shifted = differences.subList(before, differences.size());
-            unsure.addAll(shifted);
-            shifted.clear();
+            proof.doubtDifferencesFrom(before);
         }
     }
 
@@ -238,12 +205,12 @@ final class RunningConfig {
             List<Value> hidden,
             List<Value> reported,
             ConfigPath path) {
-        String all = cut(join(reported));
+        String all = join(reported);
         pairing.unpaired()
                 .forEach((index, match) ->
-                        note(match, path, SameScalar.text(hidden.get(index)), all));
+                        proof.note(match, path, SameScalar.text(hidden.get(index)), all));
         if (!pairing.ordered() && path.isOrdered()) {
-            note(Match.DIFFERENT, path, join(hidden), all);
+            proof.note(Match.DIFFERENT, path, join(hidden), all);
         }
     }
 
@@ -271,7 +238,7 @@ final class RunningConfig {
         keys(reported.at("service").at("pipelines"))
                 .filter(name -> !wanted.contains(ConfigPath.id(name)))
                 .forEach(name ->
-                        note(
+                        proof.note(
                                 Match.DIFFERENT,
                                 new ConfigPath(List.of("service", "pipelines", name)),
                                 "",
@@ -287,19 +254,8 @@ final class RunningConfig {
     /** A value that the report has not, or has in a shape that cannot be compared. */
     private void absent(Value offered, ConfigPath path) {
         if (!path.isHidden() && !isDefault(offered)) {
-            leftOut.add(cut(path.text()));
+            proof.leftOut(path);
         }
-    }
-
-    private void note(Match match, ConfigPath path, String offered, String reported) {
-        if (match != Match.SAME) {
-            (match == Match.DIFFERENT ? differences : unsure)
-                    .add(new Difference(cut(path.text()), cut(offered), cut(reported)));
-        }
-    }
-
-    private static String cut(String text) {
-        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 1) + "…";
     }
 
     private static boolean isNothing(Value value) {

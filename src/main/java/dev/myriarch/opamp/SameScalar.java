@@ -104,7 +104,11 @@ final class SameScalar {
             return Match.SAME;
         }
         if (masked.equals(MARKER.matcher(other).replaceAll("[REDACTED]"))) {
-            return Quantities.isQuantity(own) || isKeyword(own) ? Match.UNSURE : Match.DIFFERENT;
+            // Prometheus components report the password in a URL as "xxxxx".
+            boolean url = shown.matches("(?s)(?:https?|socks5h?)://.*@.*");
+            return url || Quantities.isQuantity(own) || isKeyword(own)
+                    ? Match.UNSURE
+                    : Match.DIFFERENT;
         }
         return areOtherEndpoints(shown, other).orElse(false) ? Match.DIFFERENT : Match.UNSURE;
     }

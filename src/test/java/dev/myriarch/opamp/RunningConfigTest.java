@@ -127,6 +127,8 @@ class RunningConfigTest {
                 "{headers: [{name: a, value: x}]} | {headers: {a: x}} | VERIFIED",
                 "{password: hunter2} | {password: <secret>} | VERIFIED",
                 "{'a::b': 1} | {a: {b: 1}} | VERIFIED",
+                "7s | 0s | UNKNOWN",
+                "http://me:s3cret@proxy:3128 | http://me:xxxxx@proxy:3128 | UNKNOWN",
                 "0 | 200 | UNKNOWN",
                 "1.5 | 1 | UNKNOWN",
                 "'0750' | 488 | UNKNOWN",
@@ -336,6 +338,16 @@ class RunningConfigTest {
         assertThat(compare("a: 1", "- a").result()).isEqualTo(Result.UNKNOWN);
         assertThat(compare("a: 1", "--- # one\na: 1\n--- # two\nb: 1\n").result())
                 .isEqualTo(Result.UNKNOWN);
+    }
+
+    @Test
+    void longRepetitiveReportsAreCompared() {
+        for (String unit : List.of("/", "/./", "${", "1", "[REDACTED", "a:")) {
+            String report = "a: {value: '%s'}".formatted(unit.repeat(20_000));
+            assertThat(compare("a: {value: 'x/${env:A}/y'}", report).result())
+                    .isEqualTo(Result.UNKNOWN);
+            assertThat(compare("a: {value: x/y}", report).result()).isEqualTo(Result.UNKNOWN);
+        }
     }
 
     @Test
