@@ -104,12 +104,17 @@ final class SettingConversions {
         }
         Map<String, List<YamlNode>> groups = new LinkedHashMap<>();
         List<Entry> others = new ArrayList<>();
+        List<Entry> withoutRole = new ArrayList<>();
         for (Entry entry : mapping.entries()) {
             Optional<String> role = resolved(entry.value()).filter(ROLES::contains);
             if (role.isPresent()) {
                 // References are resolved in a list element, but not in a key.
                 groups.computeIfAbsent(role.get(), _ -> new ArrayList<>())
                         .add(text(entry.key().position(), entry.name().replace("${", "$${")));
+            } else if (entry.value() instanceof YamlNode.ScalarNode
+                    && !ROLES.contains(entry.name())
+                    && !entry.name().equals("users")) {
+                withoutRole.add(entry);
             } else {
                 others.add(entry);
             }
@@ -117,6 +122,11 @@ final class SettingConversions {
         if (groups.isEmpty()) {
             return;
         }
+        withoutRole.forEach(entry ->
+                upgrade.error(
+                        alias.name() + "." + entry.name(),
+                        Optional.of(entry.value().position()),
+                        "must be one of " + String.join(", ", ROLES)));
         upgrade.warn(
                 alias.name(),
                 Optional.of(mapping.position()),

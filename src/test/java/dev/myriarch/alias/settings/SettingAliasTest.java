@@ -167,6 +167,9 @@ class SettingAliasTest {
         assertThat(warnings(yaml)).singleElement().asString().contains("roleMapping.admin");
         assertThatThrownBy(() -> load("auth: {oidc: {roleMapping: {sre: admin, admin: [root]}}}"))
                 .hasMessageContaining("auth.oidc.roleMapping.admin has a different value");
+        assertThatThrownBy(() -> load("auth: {oidc: {roleMapping: {sre: Admin, dev: viewer}}}"))
+                .hasMessageContaining(
+                        "auth.oidc.roleMapping.sre: must be one of admin, operator, viewer");
     }
 
     @Test
