@@ -173,8 +173,10 @@ public final class ProcessUnderTest implements AutoCloseable {
 
     @Override
     public void close() {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        // The parent ends first: a supervisor would start its collector again.
+        List<ProcessHandle> descendants = process.descendants().toList();
         process.destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
         awaitExit(Duration.ofSeconds(10));
     }
 }
