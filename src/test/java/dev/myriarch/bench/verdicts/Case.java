@@ -12,7 +12,7 @@ import java.util.Locale;
  *
  * @param yaml is merged over the base blueprint
  */
-record Case(Kind kind, String name, Event event, String yaml) {
+record Case(Kind kind, String name, Event event, String error, String yaml) {
     enum Kind {
         BAD,
         LOSSY,
@@ -33,7 +33,8 @@ record Case(Kind kind, String name, Event event, String yaml) {
         List<Case> cases = new ArrayList<>();
         for (String section : List.of(sections).subList(1, sections.length)) {
             String[] parts = section.split("\n", 2);
-            String[] words = parts[0].split(" ");
+            String[] head = parts[0].split(" ~ ");
+            String[] words = head[0].split(" ");
             cases.add(
                     new Case(
                             Kind.valueOf(words[0].toUpperCase(Locale.ROOT)),
@@ -41,6 +42,7 @@ record Case(Kind kind, String name, Event event, String yaml) {
                             words.length > 2
                                     ? Event.valueOf(words[2].toUpperCase(Locale.ROOT))
                                     : Event.NONE,
+                            head.length > 1 ? head[1] : "",
                             parts[1].strip()));
         }
         return cases;

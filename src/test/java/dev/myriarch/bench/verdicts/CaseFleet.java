@@ -45,7 +45,10 @@ final class CaseFleet implements AutoCloseable {
 
     private static final int OFFLINE_HOSTS = 7;
     private static final Duration OFFLINE_GRACE = Duration.ofSeconds(10);
-    private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(10);
+
+    /** As on an installed host. */
+    private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(30);
+
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Set<String> UNDECIDED = Set.of("pending", "running", "rolling_back");
 
@@ -80,8 +83,8 @@ final class CaseFleet implements AutoCloseable {
         String fleet = change.name() + (change.event() == Case.Event.RENAME ? "-new" : "");
         commit(fleet, change.yaml());
         if (change.event() == Case.Event.RECONNECT) {
-            Await.until(
-                    "the health wait",
+            Await.patiently(
+                    () -> "the health wait",
                     LIMIT,
                     () ->
                             targets(fleet).stream()
@@ -89,14 +92,15 @@ final class CaseFleet implements AutoCloseable {
                                             ApiClient.text(target, "status").equals("verifying")));
             proxy.cut();
         }
-        String status = Await.present("a verdict", LIMIT, () -> verdict(fleet));
+        Await.patiently(() -> "a verdict", LIMIT, () -> verdict(fleet).isPresent());
+        String status = verdict(fleet).orElse("changed again");
         List<Value> targets = targets(fleet);
         return new Result(
                 status,
                 targets.stream()
                         .filter(target -> ApiClient.at(target, "startedAt").isPresent())
                         .count(),
-                delivering(APPLY_TIMEOUT.multipliedBy(2)),
+                delivering(APPLY_TIMEOUT.plusSeconds(15)),
                 targets.stream()
                         .filter(target -> ApiClient.text(target, "status").equals("failed"))
                         .map(target -> ApiClient.text(target, "lastError"))
@@ -110,8 +114,8 @@ final class CaseFleet implements AutoCloseable {
             start(change.name() + "-" + number);
         }
         String inSync = "/agents?state=ok&fleet=" + change.name();
-        Await.until(
-                "the first configuration",
+        Await.patiently(
+                () -> "the first configuration",
                 LIMIT,
                 () -> items(api.get(inSync)).size() == count && deliveringAfter(0) == count);
         if (count > HOSTS) {

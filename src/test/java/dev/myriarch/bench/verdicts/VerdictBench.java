@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
  * change that completes is shown as missed and does not fail the run.
  */
 public final class VerdictBench {
-    private static final int PARALLEL = Integer.getInteger("parallel", 10);
+    private static final int PARALLEL = Integer.getInteger("parallel", 13);
     private static final String ROW = "%-36s %-16s %-8s %-11s %-7s %s%n";
     private static final Set<String> STOPPED = Set.of("paused", "rolled_back", "not offered");
 
@@ -98,6 +98,7 @@ public final class VerdictBench {
                                 && result.delivering() == CaseFleet.HOSTS
                         : STOPPED.contains(result.status())
                                 && result.changed() <= 1
+                                && result.error().contains(change.error())
                                 && result.delivering() >= CaseFleet.HOSTS - 1;
         boolean isMissed = change.kind() == Case.Kind.LOSSY && result.status().equals("completed");
         System.out.printf(
