@@ -77,7 +77,10 @@ final class LostLogsScenarioTest {
             }
             fleet.applied(1);
             try (ProcessUnderTest _ = collector(collector, "otlp/a")) {
-                Await.until("the rollout stops", LIMIT, () -> isStopped(fleet));
+                Await.present(
+                        () -> "the rollout stops: " + fleet.rollout(),
+                        LIMIT,
+                        () -> Optional.of(isStopped(fleet)).filter(stopped -> stopped));
                 sender.shutdownNow();
             }
             Rollout rollout = fleet.rollout();
