@@ -102,8 +102,6 @@ const GROUPS = [
 
 /** @type {Record<string, string>} */
 const FAILURES = {
-  'edge-ham-005':
-    'cannot start pipelines: failed to start "otlp" receiver: listen tcp 0.0.0.0:4317: bind: address already in use',
   'gw-fra-003':
     '\'exporters\' error reading configuration for "otlp_http/backend": endpoint must be specified',
 };
@@ -276,6 +274,24 @@ function agent(group, index, random) {
     proof,
     actions: actions(online),
   };
+  if (failure) {
+    detail.configFailure = {
+      hash: sha256(offered),
+      cause: failure,
+      error: `Agent exited unexpectedly with exit code 1 while applying configuration\nCollector log tail:\nError: ${failure}`,
+      failedAt: ago(13 * MINUTE),
+      rolledBack: true,
+    };
+    detail.advice = {
+      origin: 'git',
+      text: 'Fault in Git: the collector rejects the configuration.',
+    };
+    reported.remoteConfig = {
+      status: 'applied',
+      lastHash: sha256('previous'),
+      updatedAt: ago(12 * MINUTE),
+    };
+  }
   return { detail, events: eventsOf(detail, failure, seen), configs };
 }
 

@@ -28,7 +28,14 @@ describe('the page of an agent', () => {
     show(await startApi(), 'gw-fra-003');
     await screen.findByRole('heading', { level: 1, name: 'gw-fra-003' });
     expect(screen.getByText(/^Configuration failed: 'exporters'/)).toBeDefined();
-    expect(screen.getByText(/won't be offered again/)).toBeDefined();
+    expect(screen.getByText(/^Fault in Git/)).toBeDefined();
+  });
+
+  it("keeps the cause and the collector's log after the supervisor rolled back", async () => {
+    show(await startApi(), 'gw-fra-003');
+    await screen.findByText('the supervisor applied the previous configuration');
+    const log = screen.getByText(/Collector log tail: Error: 'exporters'/);
+    expect(log.closest('details')?.open).toBe(false);
   });
 
   it('shows attributes with their source and links to agents that share them', async () => {

@@ -15,12 +15,13 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
   const { summary, configSync, proof } = agent;
   const { assignment, remoteConfig, connection, health } = agent.agent;
   const text = (fallback: string) => sentence(summary.cause ?? fallback);
+  const advice = agent.advice && { next: agent.advice.text };
   if (configSync === 'failed') {
     return {
       tone: 'failed',
       text: text(remoteConfig.errorMessage ?? 'The agent rejected the configuration'),
-      since: remoteConfig.updatedAt,
-      next: "It won't be offered again. Fix it in Git; the next revision is offered automatically.",
+      since: agent.configFailure?.failedAt ?? remoteConfig.updatedAt,
+      ...advice,
     };
   }
   if (agent.identityConflict?.quarantined) {
@@ -69,7 +70,12 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
     return { tone: 'waiting', text: sentence(withheld.message), since: withheld.time };
   }
   if (summary.health === 'unhealthy') {
-    return { tone: 'failed', text: text('Unhealthy, no reason given'), since: health?.updatedAt };
+    return {
+      tone: 'failed',
+      text: text('Unhealthy, no reason given'),
+      since: health?.updatedAt,
+      ...advice,
+    };
   }
   if (summary.state === 'update_failed') {
     return {

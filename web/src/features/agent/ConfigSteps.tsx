@@ -11,6 +11,7 @@ import { Panel } from '../../shared/ui/Panel';
 import { toneIcon } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import styles from './ConfigSteps.module.css';
+import { Collapsed, ReportedError } from './ReportedError';
 
 /** The way of a configuration from Git to the collector, and where it stands. */
 export function ConfigSteps({ agent }: { agent: AgentDetail }) {
@@ -32,7 +33,8 @@ export function ConfigSteps({ agent }: { agent: AgentDetail }) {
       <ol className={styles.steps}>
         <Assigned assignment={assignment} />
         <Offered assignment={assignment} />
-        <Reported agent={agent.agent} />
+        {agent.configFailure && <Failed failure={agent.configFailure} />}
+        <Reported agent={agent.agent} failure={agent.configFailure} />
         <Effective agent={agent} />
       </ol>
     </Panel>
@@ -74,8 +76,33 @@ function Offered({ assignment }: { assignment: Assignment }) {
   );
 }
 
-function Reported({ agent }: { agent: AgentDetail['agent'] }) {
+type Failure = NonNullable<AgentDetail['configFailure']>;
+
+function Failed({ failure }: { failure: Failure }) {
+  return (
+    <Step tone="failed" name="Failed" hash={failure.hash} at={failure.failedAt}>
+      <LongText text={failure.cause || 'no reason given'} />
+      {failure.error !== failure.cause && <Collapsed label="Full message" text={failure.error} />}
+    </Step>
+  );
+}
+
+function Reported({
+  agent,
+  failure,
+}: {
+  agent: AgentDetail['agent'];
+  failure: Failure | undefined;
+}) {
   const { status, lastHash, errorMessage, updatedAt } = agent.remoteConfig;
+  if (failure?.rolledBack) {
+    return (
+      <Step tone="attention" name="Rolled back" hash={lastHash} at={updatedAt}>
+        the supervisor applied the previous configuration
+      </Step>
+    );
+  }
+  if (status === 'failed' && failure && lastHash === failure.hash) return null;
   const other =
     lastHash !== undefined && lastHash !== agent.assignment.desiredConfigHash
       ? 'for a different configuration'
@@ -97,7 +124,7 @@ function Reported({ agent }: { agent: AgentDetail['agent'] }) {
     case 'failed':
       return (
         <Step {...shared} tone="failed">
-          <LongText text={errorMessage || 'failed, no reason given'} />
+          <ReportedError text={errorMessage || 'failed, no reason given'} />
         </Step>
       );
     case 'unset':
@@ -179,7 +206,7 @@ function Step({
             </span>
           )}
         </p>
-        {children && <p className={styles.text}>{children}</p>}
+        {children && <div className={styles.text}>{children}</div>}
       </div>
     </li>
   );

@@ -10,6 +10,7 @@ import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { toneIcon } from '../../shared/ui/Status';
 import { AbsoluteTime, Time } from '../../shared/ui/Time';
 import styles from './EventsPanel.module.css';
+import { Collapsed } from './ReportedError';
 
 export function EventsPanel({ id }: { id: string }) {
   const events = useQuery(agentEventsQuery(id));
@@ -49,7 +50,9 @@ function shortened(value: string): string {
 
 function Event({ event }: { event: AgentEvent }) {
   const tone = severityTone(event.severity);
-  const details = detailsOf(event);
+  const all = detailsOf(event);
+  const details = all.filter(([key]) => key !== 'error');
+  const error = all.find(([key]) => key === 'error')?.[1];
   return (
     <li className={styles.event} data-tone={tone}>
       <span className={styles.icon}>
@@ -67,6 +70,7 @@ function Event({ event }: { event: AgentEvent }) {
             ))}
           </p>
         )}
+        {error && <Collapsed label="Full message" text={error} />}
       </div>
       <code className={styles.type}>{event.type}</code>
       <span className={styles.at}>

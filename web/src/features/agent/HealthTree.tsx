@@ -1,11 +1,11 @@
 import type { AgentDetail } from '../../shared/api/types';
 import { EmptyState } from '../../shared/ui/EmptyState';
-import { LongText } from '../../shared/ui/LongText';
 import { Panel } from '../../shared/ui/Panel';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import styles from './HealthTree.module.css';
 import { type HealthNode, isSick, readHealth, statusWord } from './health';
+import { ReportedError } from './ReportedError';
 
 export function HealthTree({ agent }: { agent: AgentDetail }) {
   const { health, connection, serviceName } = agent.agent;
@@ -77,8 +77,8 @@ function Head({ node }: { node: HealthNode }) {
 function LastError({ node }: { node: HealthNode }) {
   if (!node.lastError) return null;
   return (
-    <p className={styles.error}>
-      <LongText text={node.lastError} />
-    </p>
+    <div className={styles.error}>
+      <ReportedError text={node.lastError} />
+    </div>
   );
 }

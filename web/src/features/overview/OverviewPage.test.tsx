@@ -100,6 +100,25 @@ describe('what needs attention', () => {
     expect(item?.details).toMatch(/keep their last configuration. Raise the priority/);
   });
 
+  it('gives the advice for a cause, and the runbook for a fault of the host', () => {
+    const advice = { origin: 'host' as const, text: 'Fault on the host: the disk is full.' };
+    const trouble = {
+      state: 'config_failed' as const,
+      cause: 'no space left on device',
+      count: 2,
+      fleets: [],
+      agents: [],
+      advice,
+    };
+    expect(itemsOf({ ...WELL, troubles: [trouble] })).toMatchObject([
+      {
+        text: '2 agents: no space left on device',
+        details: `Config failed. ${advice.text}`,
+        runbook: 'collector',
+      },
+    ]);
+  });
+
   it('says where the first error of the repository is', () => {
     const issue = { code: 'x', object: '', path: '', column: 1, severity: 'error' as const };
     const latestCommit = { sha: 'd4e5f6a7', author: '', message: '', time: '' };

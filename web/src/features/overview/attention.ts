@@ -64,6 +64,7 @@ function textsOf({
   cause,
   count,
   fleets,
+  advice,
 }: Trouble): Pick<Item, 'text' | 'details' | 'runbook'> {
   switch (state) {
     case 'several_fleets':
@@ -84,7 +85,8 @@ function textsOf({
     default:
       return {
         text: `${plural(count, 'agent')}: ${cause || 'no reason given'}`,
-        details: stateStatus(state).word,
+        details: advice ? `${stateStatus(state).word}. ${advice.text}` : stateStatus(state).word,
+        ...(advice && advice.origin !== 'git' && { runbook: 'collector' }),
       };
   }
 }

@@ -9,6 +9,7 @@ export const RUNBOOKS = {
   drift: 'A fleet is drifting',
   site: 'A site is cut off',
   release: 'A bad release',
+  collector: 'A collector fails on a host',
 } as const;
 
 export type Runbook = keyof typeof RUNBOOKS;
