@@ -214,6 +214,7 @@ final class AnswerBuilder {
         } else if (agent.wanted().isFailed(offer.hash())) {
             text += " again, because the collector is healthy and runs it";
             details.put("reason", "recovered");
+            metrics.offeredAfterRecovery();
         }
         AgentEvent event =
                 AgentEventType.CONFIG_OFFERED.event(

@@ -14,7 +14,8 @@ import java.util.Optional;
  * Which configuration is marked as failed, and so not offered again. What an agent reports is not
  * always news: each full state repeats the last status, also the one from before an operator asked
  * for another try. So a failure counts only when it was reported after the offer that followed. An
- * agent that fails again for the same reason may say nothing; {@link #isUnanswered} tells.
+ * agent that fails again for the same reason may say nothing; {@link #isUnanswered} tells. For a
+ * collector that recovers, see {@link FailedConfigRecovery}.
  */
 final class FailedMark {
     private FailedMark() {}

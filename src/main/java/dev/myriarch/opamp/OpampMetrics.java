@@ -73,6 +73,7 @@ final class OpampMetrics {
                         "Configurations that were offered again.",
                         "reason");
         reoffers.begin("stale_applying");
+        reoffers.begin("recovered");
         packages =
                 registry.counter(
                         "myriarch_opamp_package_offers_total",
@@ -162,6 +163,10 @@ final class OpampMetrics {
         if (stale) {
             reoffers.increment("stale_applying");
         }
+    }
+
+    void offeredAfterRecovery() {
+        reoffers.increment("recovered");
     }
 
     void packagesOffered(String reason) {

@@ -38,28 +38,29 @@ final class ErrorTextTest {
             quoteCharacter = '~',
             textBlock =
                     """
-                    privileged-port|HOST|failed to start "otlp" receiver: listen tcp 127.0.0.1:22: bind: permission denied
-                    foreign-address|HOST|failed to start "otlp" receiver: listen tcp 192.0.2.1:4317: bind: cannot assign requested address
-                    missing-ca-file|HOST|failed to start "otlp_grpc" exporter: failed to load TLS config: failed to load CA CertPool File: failed to load cert /etc/otel/ca.pem: open /etc/otel/ca.pem: no such file or directory
-                    missing-directory|HOST|extensions::file_storage: directory must exist: stat /var/lib/otel/queue: no such file or directory. You can enable the create_directory option to automatically create it
-                    missing-file-reference|HOST|unable to read the file file:/etc/otel/api-key: open /etc/otel/api-key: no such file or directory
-                    permission|HOST|failed to create extension "file_storage": mkdir /var/lib/otel: permission denied
+                                privileged-port|HOST|failed to start "otlp" receiver: listen tcp 127.0.0.1:22: bind: permission denied
+                                foreign-address|HOST|failed to start "otlp" receiver: listen tcp 192.0.2.1:4317: bind: cannot assign requested address
+                                missing-ca-file|HOST|failed to start "otlp_grpc" exporter: failed to load TLS config: failed to load CA CertPool File: failed to load cert /etc/otel/ca.pem: open /etc/otel/ca.pem: no such file or directory
+                                missing-directory|HOST|extensions::file_storage: directory must exist: stat /var/lib/otel/queue: no such file or directory. You can enable the create_directory option to automatically create it
+                                missing-file-reference|HOST|unable to read the file file:/etc/otel/api-key: open /etc/otel/api-key: no such file or directory
+                                permission|HOST|failed to create extension "file_storage": mkdir /var/lib/otel: permission denied
+                                full-disk|HOST|failed to write temp config file for validation: write /tmp/otel/disk/validate-config.yaml: no space left on device
                     missing-variable-crash|HOST|exporters::otlp_grpc: requires a non-empty "endpoint" (unset environment variable GATEWAY)
-                    missing-variable|UNKNOWN|exporters::otlp_grpc: requires a non-empty "endpoint"
-                    busy-port-no-snippet|UNKNOWN|Agent exited unexpectedly with exit code 1 while applying configuration
-                    killed-health|UNKNOWN|Agent process exited unexpectedly, exit code=-1
-                    unknown-key|GIT|processors::batch: 'batchprocessor.Config' has invalid keys: timeoutt
-                    unknown-key-crash|GIT|processors::batch: 'batchprocessor.Config' has invalid keys: timeoutt
-                    unknown-component|GIT|unknown receiver type nginx
-                    unknown-component-crash|GIT|unknown receiver type nginx
-                    invalid-value|GIT|processors::batch: send_batch_max_size must be greater or equal to send_batch_size
-                    invalid-duration|GIT|processors::batch: 'timeout' time: invalid duration
-                    undefined-reference|GIT|service::pipelines::logs: references processor "batch" which is not configured
-                    bad-ottl|GIT|processors::transform: unable to infer a valid context (["resource" "scope" "log"]) from statements ["set(log.body, \\"x\\") wher true"] and conditions []: 1:20: statement has invalid syntax near `wher true`:
-                    unknown-ottl-function|GIT|processors::transform: unable to infer a valid context (["resource" "scope" "log"]) from statements ["set(log.body, Uppercasee(log.body))"] and conditions []: inferred context "log" does not support the function "Uppercasee"
-                    wrong-signal|GIT|failed to create "file_log" receiver for data type "metrics": telemetry type is not supported
-                    bad-yaml|GIT|retrieved value (type=string) cannot be used as a Conf: assuming string type since contents are not valid YAML: yaml: line 1: did not find expected node content
-                    secret|GIT|exporters::otlp_grpc::clientconfig: address ingest:[REDACTED]@127.0.0.1:4317: too many colons in address
+                                missing-variable|UNKNOWN|exporters::otlp_grpc: requires a non-empty "endpoint"
+                                busy-port-no-snippet|UNKNOWN|Agent exited unexpectedly with exit code 1 while applying configuration
+                                killed-health|UNKNOWN|Agent process exited unexpectedly, exit code=-1
+                                unknown-key|GIT|processors::batch: 'batchprocessor.Config' has invalid keys: timeoutt
+                                unknown-key-crash|GIT|processors::batch: 'batchprocessor.Config' has invalid keys: timeoutt
+                                unknown-component|GIT|unknown receiver type nginx
+                                unknown-component-crash|GIT|unknown receiver type nginx
+                                invalid-value|GIT|processors::batch: send_batch_max_size must be greater or equal to send_batch_size
+                                invalid-duration|GIT|processors::batch: 'timeout' time: invalid duration
+                                undefined-reference|GIT|service::pipelines::logs: references processor "batch" which is not configured
+                                bad-ottl|GIT|processors::transform: unable to infer a valid context (["resource" "scope" "log"]) from statements ["set(log.body, \\"x\\") wher true"] and conditions []: 1:20: statement has invalid syntax near `wher true`:
+                                unknown-ottl-function|GIT|processors::transform: unable to infer a valid context (["resource" "scope" "log"]) from statements ["set(log.body, Uppercasee(log.body))"] and conditions []: inferred context "log" does not support the function "Uppercasee"
+                                wrong-signal|GIT|failed to create "file_log" receiver for data type "metrics": telemetry type is not supported
+                                bad-yaml|GIT|retrieved value (type=string) cannot be used as a Conf: assuming string type since contents are not valid YAML: yaml: line 1: did not find expected node content
+                                secret|GIT|exporters::otlp_grpc::clientconfig: address ingest:[REDACTED]@127.0.0.1:4317: too many colons in address
                     """)
     void causeIsTheCollectorsOwnError(String recording, Origin origin, String cause) {
         assertThat(cause(RecordedFailures.read(recording))).isEqualTo(cause);

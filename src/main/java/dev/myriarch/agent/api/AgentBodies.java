@@ -7,7 +7,6 @@ import dev.myriarch.agent.AgentMap;
 import dev.myriarch.agent.AgentPage;
 import dev.myriarch.agent.AgentStanding;
 import dev.myriarch.agent.AgentStore;
-import dev.myriarch.agent.ConfigFailure;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.SharedTrouble;
@@ -147,13 +146,6 @@ final class AgentBodies {
             Surroundings around,
             List<RolloutTargetDto> targets,
             List<ActionDto> actions) {
-        AgentStanding standing = around.standing(agent);
-        String cause =
-                agent.assignment()
-                        .offer()
-                        .failure()
-                        .map(ConfigFailure::cause)
-                        .orElse(standing.cause());
         return new AgentDetailDto(
                 ReportedBodies.agent(agent, partner),
                 summary(agent, around),
@@ -172,7 +164,7 @@ final class AgentBodies {
                 agent.upkeep().conflict().map(AgentBodies::conflict),
                 actions,
                 FailureBodies.failure(agent),
-                FailureBodies.advice(standing.state(), cause));
+                FailureBodies.advice(agent, around.standing(agent)));
     }
 
     static ComponentSetDto components(ConfigHash set, Map<String, List<String>> components) {

@@ -1,6 +1,7 @@
 package dev.myriarch.agent.api;
 
 import dev.myriarch.agent.Agent;
+import dev.myriarch.agent.AgentStanding;
 import dev.myriarch.agent.AgentState;
 import dev.myriarch.agent.FailureAdvice;
 import dev.myriarch.gen.AdviceDto;
@@ -23,6 +24,15 @@ final class FailureBodies {
                                 failure.error(),
                                 failure.at(),
                                 AgentCause.isRolledBack(agent)));
+    }
+
+    /** The standing is read apart from the agent, so the agent's own failure comes first. */
+    static Optional<AdviceDto> advice(Agent agent, AgentStanding standing) {
+        return agent.assignment()
+                .offer()
+                .failure()
+                .map(failure -> advice(AgentState.CONFIG_FAILED, failure.cause()))
+                .orElseGet(() -> advice(standing.state(), standing.cause()));
     }
 
     static Optional<AdviceDto> advice(AgentState state, String cause) {
