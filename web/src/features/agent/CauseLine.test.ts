@@ -45,9 +45,7 @@ describe('the cause line', () => {
       type: 'config_withheld',
       severity: 'warning',
       time,
-      at: time,
       message,
-      text: message,
     };
     expect(causeOf(waiting, [event]).text).toMatch(/last good revision r1/);
     waiting.agent.assignment.assignedAt = '2026-05-02T12:00:00Z';
