@@ -43,6 +43,8 @@ final class Git {
     private final Map<String, List<ConfigHash>> configs = new HashMap<>();
     private final Map<String, PolicySnapshot> policies = new HashMap<>();
     private final Map<ConfigHash, Flaw> flaws = new HashMap<>();
+    private final Map<String, Map<String, ConfigHash>> revisions = new HashMap<>();
+    private List<String> fleets = FLEETS;
     private int commit;
 
     /** What is wrong with a configuration. */
@@ -69,6 +71,26 @@ final class Git {
                 configs.computeIfAbsent(fleet + group, _ -> new ArrayList<>()).add(next(Flaw.NONE));
             }
         }
+        keepRevision();
+    }
+
+    private void keepRevision() {
+        Map<String, ConfigHash> latest = new HashMap<>();
+        configs.forEach((group, history) -> latest.put(group, history.getLast()));
+        revisions.put(revision(), latest);
+    }
+
+    String revision() {
+        return HexFormat.of().toHexDigits(commit, 6);
+    }
+
+    /** Those of {@link #FLEETS} that are not deleted. */
+    List<String> fleets() {
+        return fleets;
+    }
+
+    void deleteLastFleet() {
+        fleets = List.of(FLEETS.getFirst());
     }
 
     private ConfigHash next(Flaw flaw) {
@@ -98,6 +120,13 @@ final class Git {
                                             : chance.oneOf(List.of(Flaw.values()))));
         }
         commit++;
+        keepRevision();
+    }
+
+    ConfigHash config(String revision, String fleet, int number) {
+        return Optional.ofNullable(revisions.get(revision))
+                .map(groups -> groups.get(fleet + number % GROUPS))
+                .orElseThrow();
     }
 
     ConfigHash config(String fleet, int number) {
@@ -111,7 +140,7 @@ final class Git {
     Goal goal(String fleet) {
         return new Goal(
                 "",
-                HexFormat.of().toHexDigits(commit, 6),
+                revision(),
                 RolloutOrigin.GITOPS,
                 "gitops",
                 "",

@@ -1,6 +1,9 @@
 package dev.myriarch.rollout.simulation;
 
+import dev.myriarch.assignment.FirstConfig;
+import dev.myriarch.assignment.FleetHistory;
 import dev.myriarch.domain.AgentId;
+import dev.myriarch.gitops.RolloutPolicy.Joining;
 import dev.myriarch.rollout.Agenda;
 import dev.myriarch.rollout.Decision;
 import dev.myriarch.rollout.EngineEvent;
@@ -10,6 +13,7 @@ import dev.myriarch.rollout.RolloutPlanner;
 import dev.myriarch.rollout.RolloutView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides for the replicas: the real code, or {@link PlantedMistake} around it. */
 interface Mind {
@@ -26,7 +30,13 @@ interface Mind {
     }
 
     default Decision plan(FleetView view, Instant now) {
-        return RolloutPlanner.plan(view, now);
+        return view.goal().isPresent()
+                ? RolloutPlanner.plan(view, now)
+                : RolloutPlanner.planDeleted(view, now);
+    }
+
+    default FirstConfig firstConfig(FleetHistory fleet) {
+        return FirstConfig.choose(Joining.IMMEDIATE, true, fleet, Optional.empty());
     }
 
     default Decision decide(RolloutView view, EngineEvent event, Instant now) {

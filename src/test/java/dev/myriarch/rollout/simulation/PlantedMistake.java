@@ -1,5 +1,7 @@
 package dev.myriarch.rollout.simulation;
 
+import dev.myriarch.assignment.FirstConfig;
+import dev.myriarch.assignment.FleetHistory;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.gitops.RolloutPolicy.FailureThreshold;
@@ -21,6 +23,7 @@ import dev.myriarch.rollout.PolicySnapshot.Timing;
 import dev.myriarch.rollout.PolicySnapshot.Windows;
 import dev.myriarch.rollout.Rollout;
 import dev.myriarch.rollout.RolloutChange;
+import dev.myriarch.rollout.RolloutPlanner;
 import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.TargetCounts;
 import dev.myriarch.rollout.TargetStatus;
@@ -276,6 +279,18 @@ enum PlantedMistake implements Mind {
                             : real);
         }
     },
+    GIVES_NEW_AGENTS_THE_ACTIVE_REVISION {
+        @Override
+        public FirstConfig firstConfig(FleetHistory fleet) {
+            return FirstConfig.ASSIGNED;
+        }
+    },
+    KEEPS_THE_ROLLOUT_OF_A_DELETED_FLEET {
+        @Override
+        public Decision plan(FleetView view, Instant now) {
+            return RolloutPlanner.plan(view, now);
+        }
+    },
     NEEDS_NO_APPROVAL {
         @Override
         Rollout rollout(Rollout real) {
@@ -426,7 +441,8 @@ enum PlantedMistake implements Mind {
                         view.candidates().stream().map(this::candidate).toList(),
                         view.live(),
                         view.plannedTarget(),
-                        view.nextId());
+                        view.nextId(),
+                        view.stopped());
         return decision(Mind.super.plan(seen, now));
     }
 

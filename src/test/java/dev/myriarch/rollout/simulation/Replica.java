@@ -124,11 +124,13 @@ final class Replica {
                 new FleetView(
                         fleet,
                         RolloutKind.CONFIG,
-                        Optional.of(world.git().goal(fleet)),
+                        Optional.of(world.git().goal(fleet))
+                                .filter(_ -> world.git().fleets().contains(fleet)),
                         world.store().lacking(fleet),
                         world.store().live(fleet, world.surroundings()),
                         Optional.empty(),
-                        world.nextId());
+                        world.nextId(),
+                        world.newAgents().stopped(fleet));
         then(() -> {
             busy.remove(fleet);
             Decision decision = world.mind().plan(view, clock());

@@ -141,7 +141,7 @@ final class Rules {
                         && latest.target().state().status() == TargetStatus.SKIPPED);
     }
 
-    private static void checkStatus(Rollout before, Rollout after, Optional<EngineEvent> event) {
+    private void checkStatus(Rollout before, Rollout after, Optional<EngineEvent> event) {
         RolloutStatus from = before.state().status();
         RolloutStatus to = after.state().status();
         if (from == to) {
@@ -166,7 +166,17 @@ final class Rules {
                                     : to == RolloutStatus.ROLLED_BACK || to == RolloutStatus.FAILED;
                     case ABORTED, ROLLED_BACK, SUPERSEDED -> false;
                 };
-        unless(isAllowed, "a rollout went from %s to %s with %s", from, to, event);
+        boolean endsWithItsFleet =
+                isPlan
+                        && from.isLive()
+                        && to == RolloutStatus.SUPERSEDED
+                        && !world.git().fleets().contains(after.change().fleet());
+        unless(
+                isAllowed || endsWithItsFleet,
+                "a rollout went from %s to %s with %s",
+                from,
+                to,
+                event);
         boolean endsClean =
                 to.isLive()
                         || to == RolloutStatus.ROLLED_BACK
@@ -294,7 +304,10 @@ final class Rules {
                 });
         for (AgentRow row : world.store().agents().values()) {
             Optional<ConfigHash> assigned = row.view().wanted().assigned();
-            if (assigned.equals(row.desired())) {
+            if (assigned.equals(row.desired())
+                    || world.newAgents()
+                            .stopped(row.view().fleet().orElseThrow())
+                            .contains(row.id())) {
                 continue;
             }
             boolean isStopped =

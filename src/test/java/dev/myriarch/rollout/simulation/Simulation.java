@@ -98,6 +98,9 @@ final class Simulation {
         world.stir();
         live.forEach(kept -> {
             RolloutId id = kept.rollout().id();
+            BrokenRule.unless(
+                    world.git().fleets().contains(kept.rollout().change().fleet()),
+                    "the rollout of a deleted fleet does not end");
             switch (kept.rollout().state().status()) {
                 case WAITING_APPROVAL -> ask(id, OperatorAction.APPROVE);
                 case PAUSED ->

@@ -73,9 +73,12 @@ final class Troubles {
         }
     }
 
-    /** What happens to agents in Kubernetes and behind a load balancer. */
+    /** What happens to agents in Kubernetes, behind a load balancer, and in a deleted fleet. */
     private void comeAndGo(Chance chance) {
         int kind = chance.below(100);
+        if (kind == 99) {
+            world.deleteFleet(chance);
+        }
         List<Host> hosts = world.hosts();
         for (Host host : hosts) {
             if (kind < 3 && hosts.size() < MAX_HOSTS && chance.percent(50)) {

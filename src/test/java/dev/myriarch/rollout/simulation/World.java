@@ -46,6 +46,7 @@ final class World {
     private final Git git;
     private final Rules rules = new Rules(this);
     private final Telemetry telemetry;
+    private final NewAgents newAgents;
     private final Map<AgentId, Host> hosts = new LinkedHashMap<>();
     private final Map<AgentId, Instant> removals = new LinkedHashMap<>();
     private final List<Replica> replicas = new ArrayList<>();
@@ -65,6 +66,7 @@ final class World {
         schedule = new Schedule(chance.oneOf(STARTS));
         git = new Git(chance);
         telemetry = new Telemetry(this);
+        newAgents = new NewAgents(this);
         for (int number = 0; number < 3; number++) {
             replicas.add(new Replica(this, number));
         }
@@ -93,6 +95,10 @@ final class World {
 
     Telemetry telemetry() {
         return telemetry;
+    }
+
+    NewAgents newAgents() {
+        return newAgents;
     }
 
     Rules rules() {
@@ -163,14 +169,14 @@ final class World {
 
     void addAgent(Chance by) {
         int number = agents++;
-        String fleet = by.percent(75) ? Git.FLEETS.getFirst() : Git.FLEETS.getLast();
-        ConfigHash config = git.config(fleet, number);
+        String fleet = by.percent(75) ? git.fleets().getFirst() : git.fleets().getLast();
+        ConfigHash config = newAgents.firstConfig(fleet, number);
         AgentRow row =
                 new AgentRow(
                                 Host.hello(number, now())
                                         .in(fleet)
                                         .at(by.oneOf(ZONES), by.oneOf(List.of("a", "b", "")))
-                                        .assigned(config),
+                                        .assigned(git.config(fleet, number)),
                                 0)
                         .offered(config);
         store.put(row.with(row.agent().applies(now())));
@@ -190,8 +196,16 @@ final class World {
         stir();
     }
 
+    /** Its agents match the fleet that is left. */
+    void deleteFleet(Chance by) {
+        tell(() -> "Git deletes a fleet");
+        git.deleteLastFleet();
+        List.copyOf(store.agents().keySet()).forEach(id -> moveAgent(id, by));
+        stir();
+    }
+
     void moveAgent(AgentId id, Chance by) {
-        String fleet = by.oneOf(Git.FLEETS);
+        String fleet = by.oneOf(git.fleets());
         change(
                 id,
                 row -> {
@@ -203,14 +217,14 @@ final class World {
         host(id).listenSoon();
     }
 
-    /** An agent that is new in a fleet gets its configuration at once. */
+    /** An agent that moves to a fleet gets its configuration at once. */
     private AgentRow begin(AgentRow row, String fleet) {
         ConfigHash config = git.config(fleet, number(row.id()));
         host(row.id()).refused().remove(config);
         return row.with(row.agent().assigned(config)).offered(config);
     }
 
-    private static int number(AgentId id) {
+    static int number(AgentId id) {
         return (int) id.uuid().getLeastSignificantBits();
     }
 
