@@ -4,12 +4,20 @@ import { refusalOf } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { meQuery } from '../../shared/api/queries/session';
 import type { Rollout } from '../../shared/api/types';
+import { isStoppedByFailures } from '../../shared/lib/rollouts';
 import { Button } from '../../shared/ui/Button';
 import { ErrorNotice } from '../../shared/ui/ErrorNotice';
 import { Menu } from '../../shared/ui/Menu';
 import styles from './Actions.module.css';
 import { ApproveDialog } from './ApproveDialog';
-import { ACTIONS, type ActionName, LABELS, PERMISSION, useRolloutAction } from './actions';
+import {
+  ACTIONS,
+  ACTIONS_AFTER_FAILURES,
+  type ActionName,
+  LABELS,
+  PERMISSION,
+  useRolloutAction,
+} from './actions';
 import { ConfirmDialog } from './ConfirmDialog';
 
 /** What the person can do now as buttons; the rest in a menu, where each says why not. */
@@ -18,7 +26,8 @@ export function Actions({ rollout }: { rollout: Rollout }) {
   const fleet = rollout.fleetName;
   const [asking, setAsking] = useState<ActionName>();
   const pause = useRolloutAction(rollout, 'pause');
-  const all = ACTIONS.map((name) => {
+  const order = isStoppedByFailures(rollout) ? ACTIONS_AFTER_FAILURES : ACTIONS;
+  const all = order.map((name) => {
     const action = rollout.actions.find((each) => each.action === name);
     return { name, refused: refusalOf(me, PERMISSION, { allowed: false, ...action, fleet }) };
   });

@@ -16,6 +16,12 @@ export function HeadlinePanel({ headline, children }: { headline: Headline; chil
         <p className={styles.title}>
           {headline.toMerge ? <Linked text={headline.text} /> : headline.text}
         </p>
+        {headline.error && (
+          <p>
+            Most common error: <code className={styles.error}>{headline.error}</code>
+          </p>
+        )}
+        {headline.results && <p>{headline.results}</p>}
         {headline.detail && <p>{headline.detail}</p>}
       </div>
       <div className={styles.time}>

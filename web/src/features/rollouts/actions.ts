@@ -15,6 +15,11 @@ export const ACTIONS = [
 ] as const satisfies readonly RolloutAction['action'][];
 export type ActionName = RolloutAction['action'];
 
+/** After failures the actions that spread the change any further do not come first. */
+export const ACTIONS_AFTER_FAILURES: readonly ActionName[] = [
+  ...new Set<ActionName>(['rollback', 'retry-failed', ...ACTIONS]),
+];
+
 /** Of everything that can be done with a rollout. */
 export const PERMISSION = 'rollouts:operate';
 

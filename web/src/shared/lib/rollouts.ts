@@ -195,10 +195,47 @@ export type Headline = {
   until?: string | undefined;
   /** The text names a request that somebody has to merge. */
   toMerge?: boolean;
+  /** How many agents succeeded, failed and were skipped. */
+  results?: string | undefined;
+  /** The most common error of its agents. */
+  error?: string | undefined;
 };
+
+/** Whether failures have stopped it, as opposed to an operator who paused it. */
+export function isStoppedByFailures(rollout: RolloutSummary | Rollout): boolean {
+  if (rollout.status !== 'paused') {
+    return rollout.status === 'failed';
+  }
+  return 'waves' in rollout
+    ? rollout.waves.some((wave) => wave.status === 'failed')
+    : rollout.failures !== undefined;
+}
+
+function resultsText({ counts, failures }: RolloutSummary | Rollout): string {
+  const unhealthy = counts.unhealthyBefore ? ` (${counts.unhealthyBefore} unhealthy before)` : '';
+  const back = counts.rolledBack > 0 ? `, ${counts.rolledBack} rolled back` : '';
+  const failed = failures?.agents ?? counts.failed;
+  return `${counts.succeeded} succeeded, ${failed} failed, ${counts.skipped} skipped${unhealthy}${back}`;
+}
+
+function nextStep({ kind }: RolloutSummary | Rollout): string {
+  const fix = kind === 'config' ? 'commit a fix' : 'choose another version';
+  return `Next: ${fix}, which replaces this rollout, or roll back. If the fault is on the hosts, repair them and retry. Resume continues in spite of the failures.`;
+}
 
 /** Where a rollout stands in one sentence: why it waits in the words of the server, or how far it is. */
 export function headlineOf(rollout: RolloutSummary | Rollout): Headline {
+  const stopped = isStoppedByFailures(rollout);
+  const asksOperator = rollout.status === 'paused' && rollout.waiting?.code === 'operator';
+  return {
+    ...stateOf(rollout),
+    ...(stopped && asksOperator && { tone: 'failed', detail: nextStep(rollout) }),
+    results: finalCount(rollout.counts) > 0 ? resultsText(rollout) : undefined,
+    error: rollout.failures?.mostCommonError,
+  };
+}
+
+function stateOf(rollout: RolloutSummary | Rollout): Headline {
   const { counts, status, waiting } = rollout;
   const done = `${finalCount(counts)} of ${plural(counts.total, 'agent')} done`;
   if (waiting) {

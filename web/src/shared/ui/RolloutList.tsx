@@ -63,7 +63,10 @@ function RolloutLine({ rollout }: { rollout: RolloutSummary }) {
         />
       </div>
       <div className={styles.text}>
-        <p>{headline.text}</p>
+        <p>
+          {headline.text}
+          {headline.error && `. Most common error: ${headline.error}`}
+        </p>
         <span>
           {headline.until ? <Countdown until={headline.until} /> : <Time at={headline.since} />}
         </span>
