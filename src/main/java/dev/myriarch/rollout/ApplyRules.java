@@ -2,6 +2,7 @@ package dev.myriarch.rollout;
 
 import dev.myriarch.agent.PackageReport;
 import dev.myriarch.agent.Reported;
+import dev.myriarch.agent.ShortCause;
 import dev.myriarch.base.GoDuration;
 import dev.myriarch.rollout.Observations.Before;
 import dev.myriarch.rollout.Verdict.Becomes;
@@ -139,8 +140,10 @@ final class ApplyRules {
         };
     }
 
+    /** Of an error with a log only the cause is kept; the agent's events have all of it. */
     static String withError(String text, String error) {
-        return error.isBlank() ? text : text + ": " + error;
+        String shown = error.strip().contains("\n") ? ShortCause.of(error) : error;
+        return shown.isBlank() ? text : text + ": " + shown;
     }
 
     private static String tooLate(Context context, AgentView agent, String to) {

@@ -45,6 +45,22 @@ class RolloutFailuresTest {
     }
 
     @Test
+    void aCrashLogIsReducedToTheLastErrorOfTheCollector() {
+        String log =
+                """
+                Agent exited unexpectedly with exit code 1 while applying configuration
+                Collector log tail:
+                Error: invalid configuration: exporters::otlp: requires a non-empty "endpoint"
+                """;
+        lab.tick().agent(0, agent -> agent.refuses(log, lab.now)).tick();
+
+        String cause = "exporters::otlp: requires a non-empty \"endpoint\"";
+        assertThat(lab.target(0).state().message())
+                .isEqualTo("the agent rejected the configuration: " + cause);
+        assertThat(mostCommonError()).contains(cause);
+    }
+
+    @Test
     void thereIsNoErrorWithoutAFailure() {
         assertThat(mostCommonError()).isEmpty();
     }
