@@ -13,14 +13,7 @@ import org.junit.jupiter.api.Test;
 class SweepTest {
     private static final int AGENTS = 5;
 
-    private final RolloutLab lab =
-            RolloutLab.of(
-                    RolloutKind.VERSION,
-                    Policies.plain(RolloutKind.VERSION).policy(),
-                    IntStream.range(0, AGENTS)
-                            .mapToObj(VersionRolloutTest::agent)
-                            .map(agent -> agent.offline(DisconnectCause.NETWORK, RolloutLab.START))
-                            .toArray(TestAgent[]::new));
+    private final RolloutLab lab = offline(Policies.plain(RolloutKind.VERSION));
     private final Sweep sweep = new Sweep(2, () -> lab.now);
     private final Sweep.Store store = new SweptRollout(() -> lab.view(_ -> true), lab::write);
 
@@ -37,6 +30,34 @@ class SweepTest {
         lab.now = wakeAt.orElseThrow();
         Decision _ = tick();
         assertThat(updates()).extracting(Effect.Update::agent).containsExactly(RolloutLab.id(0));
+    }
+
+    @Test
+    void aFleetThatStaysOfflineCompletesPartByPartWithoutAnApproval() {
+        RolloutLab waves =
+                offline(
+                        Policies.plain(RolloutKind.VERSION)
+                                .waves(Policies.count("canary", 1), Policies.share("all", 100)));
+        Sweep inParts = new Sweep(2, () -> waves.now);
+        Sweep.Store rollout = new SweptRollout(() -> waves.view(_ -> true), waves::write);
+
+        for (int minute = 0; minute < 20 && waves.status().isLive(); minute++) {
+            Optional<Decision> _ = inParts.tick(rollout.view(List.of()), rollout);
+            waves.now = waves.now.plusSeconds(60);
+        }
+
+        assertThat(waves.status()).isEqualTo(RolloutStatus.COMPLETED);
+        assertThat(waves.count(TargetStatus.SKIPPED)).isEqualTo(AGENTS);
+    }
+
+    private static RolloutLab offline(Policies policy) {
+        return RolloutLab.of(
+                RolloutKind.VERSION,
+                policy.policy(),
+                IntStream.range(0, AGENTS)
+                        .mapToObj(VersionRolloutTest::agent)
+                        .map(agent -> agent.offline(DisconnectCause.NETWORK, RolloutLab.START))
+                        .toArray(TestAgent[]::new));
     }
 
     private Decision tick() {
