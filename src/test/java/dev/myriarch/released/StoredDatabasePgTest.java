@@ -4,6 +4,7 @@ import static dev.myriarch.released.ServerRecording.GATEWAYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.cluster.pg.DatabaseClock;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Migrations;
 import dev.myriarch.testing.ApiClient;
@@ -116,7 +117,8 @@ class StoredDatabasePgTest {
     /** Also sets the database's clock, and so the server's, to the time of the dump. */
     private void restore(ServerRecording recording) throws IOException, SQLException {
         DatabaseDump.restore(Files.readString(recording.dump()), database);
-        long seconds = Duration.between(Instant.now(), recording.dumpedAt()).toSeconds() + 1;
+        Instant now = new DatabaseClock(database.database()).instant();
+        long seconds = Duration.between(now, recording.dumpedAt()).toSeconds() + 1;
         database.moveClock(seconds + " seconds");
     }
 
