@@ -169,7 +169,10 @@ function Compared({
   view: View;
 }) {
   const wide = useMediaQuery(WIDE);
-  const tooLarge = left.body.length + right.body.length > MAX_COMPARED_CHARACTERS;
+  // The server stores a comment in the place of a report that is above its limit.
+  const tooLarge =
+    right.body.startsWith('# the reported configuration is too large') ||
+    left.body.length + right.body.length > MAX_COMPARED_CHARACTERS;
   const proof = right.source === 'effective' ? agent.proof : undefined;
   const comparison = useMemo(
     () => (tooLarge ? undefined : compareConfigs(left.body, right.body, proof)),

@@ -238,7 +238,7 @@ export function writeLines(node: YamlNode, reference: YamlNode | undefined): Con
 type Emit = (line: ConfigLine) => void;
 
 function writeNode(
-  node: YamlNode,
+  node: ReportNode,
   reference: YamlNode | undefined,
   compared: boolean,
   indent: string,
@@ -254,7 +254,7 @@ function writeNode(
   }
   if (lead !== '') {
     const text = `${indent}${lead}`.trimEnd();
-    emit({ text, as: text, extra });
+    emit({ text, as: node.means ? `${text} ${node.means}` : text, extra });
   }
   const inner = lead === '' ? indent : `${indent}  `;
   if (node.kind === 'map') {

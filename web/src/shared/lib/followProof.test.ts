@@ -2,14 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { compareConfigs } from './configDiff';
 import type { Proof } from './followProof';
 
-const OFFER = `e:
+const OFFER = `d: {}
+e:
   headers:
     api-key: secret
   include: [./a.log, b.log]
   port: 1
   size: 1kb
 `;
-const REPORT = `e:
+const REPORT = `d:
+  verbosity: basic
+e:
   headers:
     - name: api-key
       value: '[REDACTED]'
@@ -21,7 +24,9 @@ const REPORT = `e:
 function markedLines(proof: Proof) {
   const comparison = compareConfigs(OFFER, REPORT, proof);
   const offered = new Set(comparison?.left.map((line) => line.as));
-  return comparison?.right.filter((line) => !offered.has(line.as)).map((line) => line.text.trim());
+  return comparison?.right
+    .filter((line) => !line.extra && !offered.has(line.as))
+    .map((line) => line.text.trim());
 }
 
 describe("the comparison with the server's result", () => {

@@ -22,6 +22,9 @@ export function followProof(offer: YamlNode, report: YamlNode, proof: Proof): Re
 
   const follow = (own: YamlNode | undefined, other: YamlNode, keys: string[]): ReportNode => {
     if (own === undefined || !accepted(keys.join('.'))) return other;
+    // The collector fills an empty component with its defaults.
+    if (own.kind === 'map' && own.entries.length === 0) return { ...other, means: '{}' };
+    if (own.kind === 'scalar' && own.text === 'null') return { ...other, means: own.text };
     if (own.kind === 'scalar' && other.kind === 'scalar') return { ...other, means: own.text };
     if (own.kind === 'list' && other.kind === 'list') {
       const partners = pairItems(own.items, other.items);
