@@ -117,7 +117,8 @@ class SupervisorScenarioTest {
 
         Value gone = awaitAgent("stop", "offline", SupervisorScenarioTest::offline);
         assertThat(ApiClient.text(gone, "agent.connection.cause")).isEqualTo("agent");
-        assertThat(ApiClient.text(gone, "summary.health")).isEqualTo("unhealthy");
+        assertThat(ApiClient.text(gone, "summary.health")).isEqualTo("unknown");
+        assertThat(ApiClient.at(gone, "agent.health.healthy")).contains(new Value.Bool(false));
         awaitEvent("stop", "info", "planned stop of the agent");
         start(setup("stop"));
         Value back = awaitAgent("stop", "is back", SupervisorScenarioTest::settled);

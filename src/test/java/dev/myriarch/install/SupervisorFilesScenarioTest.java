@@ -146,12 +146,12 @@ class SupervisorFilesScenarioTest {
         Await.patiently(
                 () -> "the fallback runs: " + logs(supervisor),
                 LIMIT,
-                () -> supervisor.collectorLog().contains("Everything is ready"));
+                () -> supervisor.collectorLog().contains("127.0.0.1:" + supervisor.otlpHttpPort()));
 
-        assertThat(supervisor.collectorLog())
-                .contains(
-                        "127.0.0.1:" + supervisor.otlpHttpPort(),
-                        "Internal metrics telemetry disabled");
+        // The log can begin with that of the bootstrap collector, which has no metrics either.
+        String log = supervisor.collectorLog();
+        assertThat(log.substring(Math.max(0, log.lastIndexOf("Shutdown complete"))))
+                .contains("Internal metrics telemetry disabled");
         URI check = URI.create("http://127.0.0.1:" + healthPort + "/");
         Await.present(
                 "the health check answers 200",
