@@ -140,9 +140,15 @@ final class ApplyRules {
         };
     }
 
-    /** Of an error with a log only the cause is kept; the agent's events have all of it. */
+    /**
+     * Of an error with a log or from validate_config only the cause is kept; the agent's events
+     * have all of it.
+     */
     static String withError(String text, String error) {
-        String shown = error.strip().contains("\n") ? ShortCause.of(error) : error;
+        boolean isWrapped =
+                error.strip().contains("\n")
+                        || error.startsWith("configuration validation failed: ");
+        String shown = isWrapped ? ShortCause.of(error) : error;
         return shown.isBlank() ? text : text + ": " + shown;
     }
 
