@@ -124,7 +124,7 @@ final class PolicyFields {
                     optional(
                                     "offlineGracePeriod",
                                     DURATION,
-                                    "How long to wait before skipping an offline agent.")
+                                    "How long an agent may be offline before it is skipped, counted from when it left.")
                             .or("15m"),
                     optional(
                             "failureThreshold",
@@ -137,7 +137,7 @@ final class PolicyFields {
                                     optional(
                                                     "maxFailedPercent",
                                                     new IntType(0, 100),
-                                                    "Percentage of failed agents in a wave; 0 disables it.")
+                                                    "Percentage of failed agents in a wave, not counting skipped and cancelled ones; 0 disables it.")
                                             .or(Value.of(0))),
                             "When a wave fails. If both are 0, one failed agent is enough."),
                     optional(
