@@ -40,7 +40,11 @@ final class SecretPatterns {
                     Form.of("@", "\\b[A-Za-z0-9_.%+-]+:([^\\s/]\\S*?)@[a-z0-9]+\\("),
                     Form.of(
                             "@",
-                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@(?:/|[A-Za-z0-9.-]+:\\d{2,5}\\b)"));
+                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@(?:/|[A-Za-z0-9.-]+:\\d{2,5}\\b)"),
+                    // A collector logs endpoints without their scheme.
+                    Form.of(
+                            "@",
+                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@[A-Za-z][A-Za-z0-9-]*\\.[A-Za-z][A-Za-z0-9.-]*[:/\\\\]"));
 
     private static final List<Form> TOKENS =
             List.of(

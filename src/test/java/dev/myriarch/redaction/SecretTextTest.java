@@ -31,6 +31,7 @@ class SecretTextTest {
                 "https://h/x?sv=1&sig=#",
                 "GET \"https://h/x?api_key=#\": EOF",
                 "root:#@tcp(db:3306)/otel?tls=true",
+                "address otel:#@gateway.example.com: missing port in address",
                 "cannot open root:#@unix(/run/mysql.sock)/otel",
                 "root:#@/otel",
                 "amqp user:#@mq:5672",
