@@ -104,8 +104,8 @@ class MetricsReferencePgTest {
                     NAME.matcher(Files.readString(each))
                             .results()
                             .map(match -> match.group())
-                            // The channel of the bus in PostgreSQL.
-                            .filter(name -> !name.equals("myriarch_events"))
+                            // The channel of the bus in PostgreSQL, and two cookies.
+                            .filter(name -> !name.matches("myriarch_(events|session|csrf)"))
                             // Those of the simulator are on its own page.
                             .filter(name -> !name.startsWith("myriarch_sim_"))
                             .filter(name -> !reference.contains("| `" + name + "` |"))
