@@ -27,6 +27,10 @@ final class AgentFields {
                     Map.entry("site.type", "siteTypes"),
                     Map.entry("site.country", "countries"));
 
+    /** The deprecated field has a list for each of these, also an empty one. */
+    private static final List<String> COMPONENT_KINDS =
+            List.of("connectors", "exporters", "extensions", "processors", "receivers");
+
     private AgentFields() {}
 
     static Value dimensions(Value facets) {
@@ -107,6 +111,7 @@ final class AgentFields {
             return Value.ofNull();
         }
         Bodies.Builder kinds = object();
+        COMPONENT_KINDS.forEach(kind -> kinds.put(kind, Value.emptySequence()));
         operations
                 .fetch(Operation.GET_AGENT_COMPONENTS, Map.of())
                 .at("components")

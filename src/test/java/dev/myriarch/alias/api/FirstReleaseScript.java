@@ -120,6 +120,7 @@ public final class FirstReleaseScript {
         assertThat(at(agent, "connection.online")).isEqualTo(Value.of(true));
         assertThat(text(at(agent, "health.tree.status"))).isEqualTo("StatusOK");
         assertThat(at(agent, "components.receivers").textsOrEmpty()).containsExactly("otlp");
+        assertThat(at(agent, "components.connectors")).isEqualTo(Value.emptySequence());
         assertThat(text(at(agent, "config.reportedStatus"))).isEqualTo("applied");
         Value updater = get("/agents/{id}", "/agents/" + text(at(agent, "updater.id")));
         assertThat(text(at(updater, "collector.id"))).isEqualTo(id);
