@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +31,17 @@ class StoredFilesTest {
 
     static List<Release> withRollouts() {
         return Release.all().stream().filter(Release::hasRollouts).toList();
+    }
+
+    /** The other tests run for each listed release, so they pass for one that is not listed. */
+    @Test
+    void everyRecordedReleaseIsListed() throws IOException {
+        try (Stream<Path> recordings = Files.list(Release.RECORDINGS)) {
+            assertThat(Release.all().stream().map(Release::directory))
+                    .as("the releases in .previous-release")
+                    .containsExactlyInAnyOrderElementsOf(
+                            recordings.filter(Files::isDirectory).toList());
+        }
     }
 
     @ParameterizedTest
