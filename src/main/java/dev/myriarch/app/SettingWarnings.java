@@ -1,5 +1,6 @@
 package dev.myriarch.app;
 
+import dev.myriarch.auth.Tokens;
 import dev.myriarch.config.AuthConfig;
 import dev.myriarch.config.Config;
 import dev.myriarch.config.ConfigException;
@@ -44,6 +45,7 @@ final class SettingWarnings {
         }
         if (files) {
             secrets.files().forEach(found::checkFile);
+            found.checkSignInToken(config.auth().bootstrapAdmin());
         }
         return List.copyOf(found.warnings);
     }
@@ -84,6 +86,23 @@ final class SettingWarnings {
                 auth.apiTokenMaxTtl().isZero(),
                 "auth.apiTokenMaxTtl",
                 "is 0, so API tokens can be valid forever");
+    }
+
+    /** Release 84f79b24 reads an API token from this setting. */
+    private void checkSignInToken(AuthConfig.BootstrapAdmin admin) {
+        if (!admin.enabled() || admin.tokenFile().isEmpty()) {
+            return;
+        }
+        SecretFile file = admin.tokenFile().get();
+        try {
+            warnIf(
+                    Tokens.isApiToken(file.read().reveal()),
+                    file.setting(),
+                    "the file has an API token, but this setting is for one sign-in and neither"
+                            + " creates nor revokes API tokens; use auth.bootstrapAdmin.apiTokenFile");
+        } catch (ConfigException reportedElsewhere) {
+            // Resolving the settings reports a file that cannot be read.
+        }
     }
 
     private void checkAgents(Config config) {

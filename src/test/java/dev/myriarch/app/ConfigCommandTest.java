@@ -85,6 +85,27 @@ class ConfigCommandTest {
     }
 
     @Test
+    void apiTokenInTheFileForOneSignInIsAWarning() throws IOException {
+        String warning = "WARNING: auth.bootstrapAdmin.tokenFile: the file has an API token";
+        String token = "myra_" + "a".repeat(32);
+        Files.writeString(folder.resolve("token"), token + "\n");
+        assertThat(validate().out()).noneMatch(line -> line.contains("has an API token"));
+
+        Files.writeString(config, Files.readString(config).replace("apiTokenFile", "tokenFile"));
+        assertThat(String.join("\n", validate().out()))
+                .containsOnlyOnce(warning)
+                .contains("use auth.bootstrapAdmin.apiTokenFile")
+                .doesNotContain(token);
+        assertThat(validate("--skip-files").out()).noneMatch(line -> line.startsWith(warning));
+
+        Files.writeString(folder.resolve("token"), "a".repeat(64));
+        assertThat(validate().out()).noneMatch(line -> line.startsWith(warning));
+
+        Files.delete(folder.resolve("token"));
+        assertThat(validate().err()).containsOnlyOnce("auth.bootstrapAdmin.tokenFile: the file");
+    }
+
+    @Test
     void filesAreReadUnlessTheyAreSkipped() throws IOException {
         assertThat(validate("--skip-files").code()).isZero();
         assertThat(validate("--skip-files").out()).endsWith("OK: " + config + " is valid");
