@@ -71,7 +71,7 @@ describe('adding a host', () => {
     renderPage(<InstallPage />, '/install');
     await screen.findByText(/built from source/);
     // The overview shows this only while there are no agents.
-    await screen.findByText(/endpoint: wss:\/\/fleet\.example\.net\/v1\/opamp/);
+    await screen.findByText(/endpoint: 'wss:\/\/fleet\.example\.net\/v1\/opamp'/);
   });
 });
 

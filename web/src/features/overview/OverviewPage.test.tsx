@@ -53,7 +53,7 @@ describe('the overview', () => {
   it('shows how to connect the first agent to this server', async () => {
     await startApi({ scenario: 'fresh' });
     renderPage(<OverviewPage />, '/');
-    await screen.findByText(/endpoint: wss:\/\/fleet\.example\.net\/v1\/opamp/);
+    await screen.findByText(/endpoint: 'wss:\/\/fleet\.example\.net\/v1\/opamp'/);
     expect(screen.getByText('Waiting for the first agent')).toBeDefined();
   });
 
