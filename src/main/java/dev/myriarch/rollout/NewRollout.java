@@ -22,6 +22,13 @@ final class NewRollout {
     private NewRollout() {}
 
     static Change.Create of(FleetView view, Goal goal, List<Candidate> members, Instant now) {
+        Instant servedSince =
+                members.stream()
+                        .map(each -> each.agent().link())
+                        .filter(AgentView.Link::online)
+                        .map(AgentView.Link::since)
+                        .min(Instant::compareTo)
+                        .orElse(now);
         List<List<AgentId>> assigned =
                 WaveAssignment.assign(
                         view.nextId(),
@@ -33,6 +40,7 @@ final class NewRollout {
                                                 Availability.of(
                                                         each.agent(),
                                                         goal.policy().timing().offlineGracePeriod(),
+                                                        servedSince,
                                                         now),
                                                 each.attributes()))
                                 .toList());

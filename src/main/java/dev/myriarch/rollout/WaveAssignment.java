@@ -38,11 +38,21 @@ public final class WaveAssignment {
         /** Offline for longer than the grace period. */
         OFFLINE;
 
-        static Availability of(AgentView agent, Duration gracePeriod, Instant now) {
+        /** Longer than the reconnects after a restart of the server take. */
+        private static final Duration MAX_RECONNECT = Duration.ofMinutes(15);
+
+        /**
+         * @param servedSince a time since which the server is known to accept connections
+         */
+        static Availability of(
+                AgentView agent, Duration gracePeriod, Instant servedSince, Instant now) {
             if (agent.link().online()) {
                 return Facts.isHealthy(agent) ? HEALTHY : UNHEALTHY;
             }
-            if (agent.link().isLostByServer()) {
+            Instant longAgo = now.minus(MAX_RECONNECT);
+            boolean stayedAway =
+                    servedSince.isBefore(longAgo) && agent.link().since().isBefore(longAgo);
+            if (agent.link().isLostByServer() && !stayedAway) {
                 return RECONNECTING;
             }
             return now.isBefore(agent.link().since().plus(gracePeriod))

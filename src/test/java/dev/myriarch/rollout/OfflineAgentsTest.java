@@ -77,6 +77,25 @@ class OfflineAgentsTest {
     }
 
     @Test
+    void agentsThatNeverReturnedAfterAServerRestartDoNotCountForAWave() {
+        RolloutLab lab =
+                RolloutLab.of(
+                        RolloutKind.CONFIG,
+                        waves(RolloutKind.CONFIG).policy(),
+                        IntStream.range(0, 100)
+                                .mapToObj(number -> {
+                                    TestAgent agent = TestAgent.number(number, YESTERDAY);
+                                    return number < 10
+                                            ? agent
+                                            : agent.offline(
+                                                    DisconnectCause.REPLICA_STOPPED, YESTERDAY);
+                                })
+                                .toArray(TestAgent[]::new));
+
+        assertThat(sizes(lab)).containsExactly(1, 1, 98);
+    }
+
+    @Test
     void theShareOfFailuresIsTakenOfAgentsThatCanTry() {
         Policies policy = waves(RolloutKind.CONFIG).threshold(0, 20).rollback();
         RolloutLab lab = lab(RolloutKind.CONFIG, policy, 10, 90, YESTERDAY).tick();

@@ -12,8 +12,10 @@ import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.TargetCounts;
 import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.WaveStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Each target has its wave for good, and waves begin one after the other. */
@@ -34,10 +36,15 @@ final class WaveRules {
             // The planner may have read these agents in another state.
             return;
         }
+        Instant longAgo = create.rollout().request().createdAt().minus(Duration.ofMinutes(15));
+        boolean wasServed =
+                links.stream().anyMatch(link -> link.online() && link.since().isBefore(longAgo));
+        Predicate<AgentView.Link> isExpected =
+                link -> link.isLostByServer() && !(wasServed && link.since().isBefore(longAgo));
         List<RolloutTarget> present =
                 IntStream.range(0, targets.size())
                         .filter(each ->
-                                links.get(each).online() || links.get(each).isLostByServer())
+                                links.get(each).online() || isExpected.test(links.get(each)))
                         .mapToObj(targets::get)
                         .toList();
         if (!present.isEmpty()) {
