@@ -37,6 +37,9 @@ enum Relevance {
     }
 
     private static Relevance after(RolloutKind kind, AgentView agent, LatestTarget latest) {
+        if (hasLostIt(kind, latest)) {
+            return ROLL_OUT;
+        }
         return switch (latest.target().state().status()) {
             case FAILED, ROLLED_BACK -> NONE;
             case CANCELLED -> wasStopped(latest) ? NONE : ROLL_OUT;
@@ -45,6 +48,17 @@ enum Relevance {
             case PENDING, WAITING_WINDOW, IN_PROGRESS, VERIFYING ->
                     latest.status().isLive() ? NONE : ROLL_OUT;
         };
+    }
+
+    /**
+     * A completed rollout leaves its configuration with the agents that failed. One that lacks it
+     * has been in another fleet since, and would keep that fleet's configuration for ever.
+     */
+    private static boolean hasLostIt(RolloutKind kind, LatestTarget latest) {
+        return kind == RolloutKind.CONFIG
+                && latest.status() == RolloutStatus.COMPLETED
+                && (latest.target().state().status() == TargetStatus.FAILED
+                        || latest.target().wasUnhealthyBefore());
     }
 
     /** On purpose, by an operator or the failure policy. */

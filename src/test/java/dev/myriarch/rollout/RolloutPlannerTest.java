@@ -90,7 +90,9 @@ class RolloutPlannerTest {
     /** The latest target of an agent for what it is to have now, and what follows. */
     @ParameterizedTest
     @CsvSource({
-        "failed, completed, '', NONE",
+        "failed, completed, '', ROLL_OUT",
+        "skipped, completed, unhealthy_before, ROLL_OUT",
+        "failed, aborted, '', NONE",
         "failed, superseded, '', NONE",
         "rolled_back, rolled_back, '', NONE",
         "cancelled, aborted, aborted, NONE",
