@@ -11,7 +11,7 @@ import java.util.UUID;
  * @param good empty while no revision is known to have worked
  * @param stop the last rollout that was rolled back or aborted, until a later one has reached the
  *     agents that it was stopped for
- * @param failing a rollout is paused on a failure, or was replaced after one
+ * @param failing a rollout is {@link Verdict#FAILING}, and no later one has completed
  * @param counted the newest finished rollout that this baseline includes
  */
 public record Baseline(
@@ -21,14 +21,14 @@ public record Baseline(
             new Baseline(Optional.empty(), Optional.empty(), false, Optional.empty());
 
     /**
-     * @param revision a revision that contains the stopped change
+     * @param revision a revision that contains the stopped change; empty when none is known
      */
     public record Stop(UUID rollout, String revision) {}
 
     /** What a rollout has shown of its revision. */
     public enum Verdict {
         UNDECIDED,
-        /** Paused on a failure, or replaced after one. */
+        /** Paused on a failure, replaced after one, or with failed targets and no succeeded one. */
         FAILING,
         /** Rolling back, rolled back, failed or aborted. */
         STOPPED,
@@ -81,10 +81,13 @@ public record Baseline(
             case STOPPED ->
                     isStop
                             ? new Baseline(good, stop, failing, next)
-                            // A completed rollout that is reopened and stopped was not good.
+                            // A completed rollout that is reopened and stopped was not good, and
+                            // neither are later revisions that needed no rollout.
                             : new Baseline(
-                                    good.filter(
-                                            each -> !isCounted || !each.equals(outcome.revision())),
+                                    good.filter(each ->
+                                            !isCounted
+                                                    || (hasFailure()
+                                                            && !each.equals(outcome.revision()))),
                                     Optional.of(new Stop(outcome.rollout(), outcome.revision())),
                                     false,
                                     next);
@@ -102,7 +105,9 @@ public record Baseline(
      * the next commit may bring the same change again.
      */
     public Baseline settled(String active, Members members) {
-        return members.waiting() || members.rejected() || (stop.isPresent() && !members.reverted())
+        boolean mayContainStop =
+                stop.filter(each -> !each.revision().isEmpty()).isPresent() && !members.reverted();
+        return members.waiting() || members.rejected() || mayContainStop
                 ? this
                 : new Baseline(Optional.of(active), stop, false, counted);
     }

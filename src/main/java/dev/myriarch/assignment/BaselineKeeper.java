@@ -52,17 +52,24 @@ public final class BaselineKeeper {
         return written;
     }
 
-    /** A rollout from before the upgrade has no files; the active revision stands in for them. */
-    private static Baseline withFiles(Baseline baseline, Set<String> kept, String active) {
+    /**
+     * A rollout from before an upgrade, or of a fleet that was deleted and created again, has no
+     * files. The active revision stands in for them only if it still renders that change: otherwise
+     * its own change would count as stopped and never be rolled out.
+     */
+    private Baseline withFiles(Baseline baseline, Set<String> kept, String active) {
         return new Baseline(
                 baseline.good(),
-                baseline.stop()
-                        .map(stop ->
-                                kept.contains(stop.revision())
-                                        ? stop
-                                        : new Baseline.Stop(stop.rollout(), active)),
+                baseline.stop().map(stop -> withFiles(stop, kept, active)),
                 baseline.failing(),
                 baseline.counted());
+    }
+
+    private Baseline.Stop withFiles(Baseline.Stop stop, Set<String> kept, String active) {
+        String revision = stop.revision();
+        return revision.isEmpty() || revision.equals(active) || kept.contains(revision)
+                ? stop
+                : new Baseline.Stop(stop.rollout(), store.isAssigned(stop.rollout()) ? active : "");
     }
 
     private void settle(Snapshot active, BaselineStore.State read, Map<String, Baseline> next) {

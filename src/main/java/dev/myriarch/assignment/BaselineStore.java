@@ -28,6 +28,9 @@ public interface BaselineStore {
      */
     Map<String, Baseline.Members> members(Map<String, Optional<UUID>> stoppedRollouts);
 
+    /** Whether an agent of the rollout's fleet is assigned a configuration that it brought. */
+    boolean isAssigned(UUID rollout);
+
     /** The revisions whose files are kept. */
     Set<String> keptRevisions();
 

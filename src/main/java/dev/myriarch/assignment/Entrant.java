@@ -11,6 +11,7 @@ import dev.myriarch.gitops.FleetMatcher;
 import dev.myriarch.gitops.Snapshot;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An agent that enters a fleet: finds the configuration that {@link FirstConfig} chooses for it.
@@ -115,15 +116,13 @@ record Entrant(
 
     /** Without files, as after an upgrade, the rollout still knows what equal agents ran. */
     private Offer withoutRevision(FleetHistory source, ConfigHash assigned, String why) {
-        return source.current()
-                .stop()
-                .map(Baseline.Stop::rollout)
-                .or(() ->
+        return Stream.concat(
+                        source.current().stop().map(Baseline.Stop::rollout).stream(),
                         source.outcomes().stream()
                                 .filter(Baseline.Outcome::live)
-                                .map(Baseline.Outcome::rollout)
-                                .findFirst())
-                .flatMap(rollout -> history.replacedBy(rollout, assigned))
+                                .map(Baseline.Outcome::rollout))
+                .flatMap(rollout -> history.replacedBy(rollout, assigned).stream())
+                .findFirst()
                 .map(hash ->
                         new Offer(
                                 Optional.of(hash),

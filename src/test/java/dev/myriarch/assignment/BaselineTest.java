@@ -65,6 +65,15 @@ class BaselineTest {
     }
 
     @Test
+    void reopenedRolloutThatIsStoppedDiscreditsLaterRevisionsWithItsChange() {
+        Baseline later = GOOD.after(outcomes("COMPLETED")).settled("r3", QUIET);
+
+        assertThat(later.after(outcomes("STOPPED")).good()).isEmpty();
+        assertThat(GOOD.after(outcomes("FAILING")).after(outcomes("STOPPED")).good())
+                .hasValue("r1");
+    }
+
+    @Test
     void storingTheBaselineAtAnyPointChangesNothing() {
         Random random = new Random(55);
         List<Verdict> verdicts = List.of(Verdict.values());

@@ -13,6 +13,7 @@ import dev.myriarch.assignment.pg.BaselineStorePg;
 import dev.myriarch.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentKind;
+import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.preview.Preview;
 import dev.myriarch.retention.Kept;
 import dev.myriarch.retention.pg.RetentionStorePg;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JoiningPgTest {
     private static final String ROLLBACK = "onFailure: rollback\n";
     private static final String WAVES = "joining: waves\n";
+    private static final String TOLERANT = "failureThreshold: {maxFailed: 5}\n";
     private static final String PER_HOST = "[[ index .agent.attributes `host.name` ]]";
     private static final String NONE = "no configuration";
 
@@ -70,7 +72,7 @@ class JoiningPgTest {
     void rollbackOutlastsUnrelatedCommitsRetentionAndEveryAgentThatSawIt() {
         rollBack();
         commit("r3", repository("f", "bad").blueprint("other", TestRepository.MINIMAL_CONFIG));
-        IntStream.range(0, 3).forEach(number -> agents.delete(FleetInDatabase.id(number)));
+        IntStream.range(0, 3).forEach(this::delete);
         commit("r4", repository("f", "bad"));
         fleet.clock().advance(Duration.ofDays(400));
         for (Kept kept : List.of(Kept.FINISHED_ROLLOUTS, Kept.RENDERED_CONFIGS)) {
@@ -207,6 +209,68 @@ class JoiningPgTest {
         enroll(replica(new WatchedDatabase(fleet.database())), 3);
 
         assertThat(offers(3)).containsExactly("next-host-3");
+    }
+
+    @Test
+    void upgradedDatabaseServesNewAgentsAfterARevertThatNoAgentOfTheRollbackShows() {
+        rollBack();
+        commit("r3", repository("f", "good"));
+        IntStream.range(0, 3).forEach(this::delete);
+        forgetBaselines();
+        run();
+        enroll(3);
+
+        assertThat(offers(3)).containsExactly("good-host-3");
+    }
+
+    @Test
+    void fleetThatIsCreatedAgainAfterARollbackRollsOutItsNewConfiguration() {
+        rollBack();
+        commit("r3", TestRepository.empty().blueprint("b", TestRepository.MINIMAL_CONFIG));
+        enroll(3);
+        commit("r4", repository("f", "fixed"));
+        finish();
+
+        assertThat(offers(0, 1, 2, 3)).allMatch(offer -> offer.startsWith("fixed"));
+    }
+
+    @Test
+    void canaryThatFailsBelowTheThresholdKeepsTheChangeFromNewAgents() {
+        start(TOLERANT);
+        failCanary();
+        enroll(3);
+
+        assertThat(status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
+        assertThat(offers(3)).containsExactly("good-host-3");
+    }
+
+    @Test
+    void changeThatEveryAgentRejectedIsNotGoodAfterAResume() {
+        start(TOLERANT);
+        failCanary();
+        act(OperatorAction.APPROVE);
+        run();
+        IntStream.range(0, 3).forEach(number -> fleet.refused(number, "invalid endpoint"));
+        run();
+        act(OperatorAction.RESUME);
+        run();
+        assertThat(fleet.rollouts().live()).isEmpty();
+        enroll(3);
+
+        assertThat(offers(3)).containsExactly("good-host-3");
+    }
+
+    @Test
+    void agentThatFailedInACompletedRolloutFollowsItsFleetThroughRenames() {
+        start(WAVES + TOLERANT);
+        failCanary();
+        finish();
+        commit("r3", repository("renamed", "other"));
+        finish();
+        commit("r4", repository("f", "bad"));
+        finish();
+
+        assertThat(offers(0, 1, 2)).allMatch(offer -> offer.startsWith("bad"));
     }
 
     @Test
@@ -418,6 +482,12 @@ class JoiningPgTest {
 
     private RolloutStatus status() {
         return fleet.rollout().state().status();
+    }
+
+    private void delete(int number) {
+        var id = FleetInDatabase.id(number);
+        AgentReports.offline(agents, id, "replica", DisconnectCause.AGENT, fleet.clock().instant());
+        assertThat(agents.delete(id)).isTrue();
     }
 
     private void enroll(int number) {

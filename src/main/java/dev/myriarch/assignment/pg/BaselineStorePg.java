@@ -40,6 +40,9 @@ public final class BaselineStorePg implements BaselineStore {
                 WHEN r.status IN ('rolling_back', 'rolled_back', 'failed', 'aborted') THEN 'STOPPED'
                 WHEN r.status = 'superseded' AND (r.id = b.counted_rollout OR r.overtaken) THEN 'UNDECIDED'
                 WHEN r.id = b.counted_rollout AND r.status = 'completed' THEN 'COMPLETED'
+                WHEN r.status IN ('running', 'waiting_approval', 'completed') AND (
+                    SELECT bool_and(c.status = 'failed') FROM rollout_counts c
+                    WHERE c.rollout_id = r.id AND c.status IN ('failed', 'succeeded') AND c.targets > 0) THEN 'FAILING'
                 WHEN r.status = 'completed' AND b.stopped_rollout IS NULL AND NOT r.any_stopped THEN 'COMPLETED'
                 WHEN r.status = 'completed' AND r.overtaken THEN 'PARTLY_COMPLETED'
                 WHEN r.status = 'completed' THEN CASE WHEN (
@@ -82,6 +85,15 @@ public final class BaselineStorePg implements BaselineStore {
             LEFT JOIN LATERAL (SELECT true AS waiting FROM agents a WHERE a.fleet_name = f.fleet AND %s LIMIT 1) w ON true
             """
                     .formatted(WAITING);
+
+    /** A set operation, because a join on stale statistics could read the fleet for each target. */
+    private static final String ASSIGNED =
+            """
+            SELECT to_ref FROM rollout_targets WHERE rollout_id = ?
+            INTERSECT SELECT assigned_config_hash FROM agents
+              WHERE fleet_name = (SELECT fleet FROM rollouts WHERE id = ?)
+            LIMIT 1
+            """;
 
     /** What moved agents brought from another fleet is not for the new agents of this one. */
     private static final String REPLACED =
@@ -194,6 +206,15 @@ public final class BaselineStorePg implements BaselineStore {
                                                 row.bool("waiting"),
                                                 row.bool("rejected"),
                                                 row.bool("reverted")))));
+    }
+
+    @Override
+    public boolean isAssigned(UUID rollout) {
+        return database.one(
+                        ASSIGNED,
+                        parameters -> parameters.uuid(rollout).uuid(rollout),
+                        row -> row.text("to_ref"))
+                .isPresent();
     }
 
     @Override

@@ -85,14 +85,18 @@ final class NewAgents {
     }
 
     private static Verdict verdict(Rollout rollout) {
+        boolean onlyFails =
+                rollout.counts().of(TargetStatus.FAILED) > 0
+                        && rollout.counts().of(TargetStatus.SUCCEEDED) == 0;
         return switch (rollout.state().status()) {
             case ROLLING_BACK, ROLLED_BACK, FAILED, ABORTED -> Verdict.STOPPED;
-            case COMPLETED -> Verdict.COMPLETED;
+            case COMPLETED -> onlyFails ? Verdict.FAILING : Verdict.COMPLETED;
             case PAUSED, SUPERSEDED ->
                     hasFailedWave(rollout) || rollout.counts().of(TargetStatus.FAILED) > 0
                             ? Verdict.FAILING
                             : Verdict.UNDECIDED;
-            case PENDING, RUNNING, WAITING_APPROVAL -> Verdict.UNDECIDED;
+            case PENDING, RUNNING, WAITING_APPROVAL ->
+                    onlyFails ? Verdict.FAILING : Verdict.UNDECIDED;
         };
     }
 
