@@ -1,5 +1,6 @@
 package dev.myriarch.opamp;
 
+import dev.myriarch.agent.HealthTransition;
 import dev.myriarch.base.Value;
 import dev.myriarch.opamp.AgentMessage.HealthReport;
 import java.util.Map;
@@ -16,9 +17,6 @@ enum HealthPhase {
     /** Not healthy any more: it is stopped on purpose, or replaced by the next one. */
     STOPPING;
 
-    /** The last error of a supervisor that stops. */
-    private static final String SHUTDOWN = "Supervisor is shutdown";
-
     static HealthPhase of(HealthReport report) {
         if (report.healthy()) {
             return RUNNING;
@@ -26,15 +24,13 @@ enum HealthPhase {
         if (isWithoutAWord(report)) {
             return STOPPING;
         }
-        String error = text(report, "lastError");
-        if (!error.isEmpty()) {
-            return error.equals(SHUTDOWN) ? STOPPING : RUNNING;
+        if (!HealthTransition.matches(report.tree())) {
+            return RUNNING;
         }
-        return switch (text(report, "status")) {
-            case "", "StatusStarting" -> STARTING;
-            case "StatusStopping" -> STOPPING;
-            default -> RUNNING;
-        };
+        return text(report, "lastError").isEmpty()
+                        && Set.of("", "StatusStarting").contains(text(report, "status"))
+                ? STARTING
+                : STOPPING;
     }
 
     /** A supervisor says no more when it begins, and before it stops. */
