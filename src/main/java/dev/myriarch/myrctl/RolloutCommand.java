@@ -114,7 +114,7 @@ final class RolloutCommand implements Callable<Integer> {
         Value end =
                 new RolloutWatch(duration(timeout))
                         .until(
-                                "the rollout is still running",
+                                "the rollout has not ended",
                                 () -> {
                                     Value rollout = RolloutWatch.find(server, id);
                                     String line = RolloutWatch.line(rollout);

@@ -97,6 +97,11 @@ final class RolloutWatch {
 
     /** Asks again and again until there is an answer. */
     <T> T until(String what, Supplier<Optional<T>> question) {
+        return until(() -> what, question);
+    }
+
+    /** As above, with a timeout message that can name the last response. */
+    <T> T until(Supplier<String> what, Supplier<Optional<T>> question) {
         long reachable = System.nanoTime();
         while (true) {
             try {
@@ -112,7 +117,7 @@ final class RolloutWatch {
                 }
             }
             if (System.nanoTime() - end >= 0) {
-                throw CommandException.timeout("timed out: " + what);
+                throw CommandException.timeout("timed out: " + what.get());
             }
             pause();
         }

@@ -62,6 +62,9 @@ final class WaitCommand implements Callable<Integer> {
 
     @Mixin private final ServerOptions options = new ServerOptions();
 
+    /** The status line of the rollout at the last request; null until there is a rollout. */
+    private @Nullable String lastSeen;
+
     WaitCommand(Surroundings surroundings) {
         this.surroundings = surroundings;
     }
@@ -79,8 +82,7 @@ final class WaitCommand implements Callable<Integer> {
                                 watch.until(
                                         "revision %s is not applied".formatted(wanted),
                                         () -> gitops(server));
-                        case "rollout" ->
-                                watch.until("the rollout is not " + wanted, () -> rollout(server));
+                        case "rollout" -> watch.until(this::notReached, () -> rollout(server));
                         default ->
                                 throw CommandException.trouble(
                                         "wait for gitops or rollout, not for \"%s\""
@@ -108,6 +110,12 @@ final class WaitCommand implements Callable<Integer> {
                 : Optional.empty();
     }
 
+    private String notReached() {
+        return lastSeen == null && revision != null
+                ? "%s has no rollout of revision %s".formatted(name, revision)
+                : "the rollout is not " + wanted + (lastSeen == null ? "" : "; " + lastSeen);
+    }
+
     private Optional<End> rollout(Server server) {
         if (name == null) {
             throw CommandException.trouble(
@@ -120,9 +128,11 @@ final class WaitCommand implements Callable<Integer> {
                                 .filter(each -> Fields.text(each, "toRef").startsWith(revision));
         return found.flatMap(rollout -> {
             String status = Fields.text(rollout, "status");
+            String line = RolloutWatch.line(rollout);
+            lastSeen = line;
             boolean reached = List.of(wanted.split(",")).contains(status);
             return reached || RolloutWatch.OVER.contains(status)
-                    ? Optional.of(new End(reached, RolloutWatch.line(rollout)))
+                    ? Optional.of(new End(reached, line))
                     : Optional.empty();
         });
     }

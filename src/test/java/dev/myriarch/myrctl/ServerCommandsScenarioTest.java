@@ -275,7 +275,19 @@ class ServerCommandsScenarioTest {
                 1,
                 run("rollout", "resume", FLEET, "--yes"),
                 "only a paused rollout can be resumed");
-        refused(3, run("wait", "rollout", FLEET, "--for=completed", "--timeout=1s"), "timed out");
+        CommandRun late = run("wait", "rollout", FLEET, "--for=completed", "--timeout=1s");
+        refused(3, late, "timed out: the rollout is not completed");
+        assertThat(late.err()).contains(FLEET + ": waiting_approval", "0 failed");
+        refused(
+                3,
+                run(
+                        "wait",
+                        "rollout",
+                        FLEET,
+                        "--revision=nosuch",
+                        "--for=completed",
+                        "--timeout=1s"),
+                "timed out: " + FLEET + " has no rollout of revision nosuch");
 
         refused(2, run("rollout", "approve", FLEET), "can't ask for confirmation");
         assertThat(done("rollout", "approve", FLEET, "--reason=looks good", "--yes").out())
