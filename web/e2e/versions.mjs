@@ -53,7 +53,7 @@ await page
 await dialog.locator('[data-status=done]', { hasText: 'Installing' }).waitFor();
 await dialog.getByText('Succeeded').first().waitFor();
 await examine(page, 'version-steps');
-await shows('3 of 3 agents succeeded');
+await shows('Completed: 3 of 3 agents succeeded');
 
 await open('/releases/otelcol-contrib/0.170.0');
 await shows(/<0\.170\.0/);

@@ -5,7 +5,7 @@ import { evidenceUrl, rolloutQuery } from '../../shared/api/queries/rollouts';
 import type { Rollout } from '../../shared/api/types';
 import { EXECUTORS } from '../../shared/lib/executors';
 import { plural } from '../../shared/lib/numbers';
-import { finalCount, headlineOf, refText, rolloutStatus } from '../../shared/lib/rollouts';
+import { headlineOf, refText, rolloutStatus } from '../../shared/lib/rollouts';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { History } from '../../shared/ui/History';
@@ -97,7 +97,7 @@ function View({ rollout }: { rollout: Rollout }) {
       <div className={styles.stack}>
         <Panel
           title="Waves"
-          note={`${finalCount(counts)} of ${plural(counts.total, 'agent')} done`}
+          note={`${counts.succeeded} of ${plural(counts.total, 'agent')} succeeded`}
         >
           <WaveStepper
             waves={rollout.waves}

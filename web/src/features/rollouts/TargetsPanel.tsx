@@ -113,16 +113,20 @@ export function reasonOf(target: RolloutTarget): string {
   return sentence(target.waiting?.text ?? target.progress?.error ?? target.lastError ?? '');
 }
 
+/** A longer reason, such as a collector's error, gets a line of its own. */
+const MAX_INLINE_REASON = 80;
+
 function Row({ target, wave, to }: { target: RolloutTarget; wave: string; to: string }) {
   const until = target.waiting?.until;
+  const reason = reasonOf(target);
   return (
     <li className={styles.target}>
       <Link to={to} preventScrollReset data-row className={styles.host}>
         {target.hostname ?? target.agentId}
       </Link>
       <Status status={targetStatus(target.status)} variant="quiet" />
-      <span className={styles.reason}>
-        {reasonOf(target)}
+      <span className={styles.reason} data-long={reason.length > MAX_INLINE_REASON || undefined}>
+        {reason}
         {until && (
           <>
             {' · '}

@@ -2,7 +2,7 @@ import { Link } from 'react-router';
 import type { Rollout, RolloutWave } from '../../shared/api/types';
 import { classNames } from '../../shared/lib/classNames';
 import { plural } from '../../shared/lib/numbers';
-import { finalCount, targetSegments } from '../../shared/lib/rollouts';
+import { targetSegments } from '../../shared/lib/rollouts';
 import { Icon } from '../../shared/ui/Icon';
 import { SplitBar } from '../../shared/ui/SplitBar';
 import { Status } from '../../shared/ui/Status';
@@ -46,7 +46,7 @@ export function WaveStepper({
           />
           <p className={styles.facts}>
             <span>
-              {finalCount(wave.counts)} of {plural(wave.counts.total, 'agent')} done
+              {wave.counts.succeeded} of {plural(wave.counts.total, 'agent')} succeeded
             </span>
             {wave.percent !== undefined && <span>up to {wave.percent}% of agents</span>}
             <Failures wave={wave} />

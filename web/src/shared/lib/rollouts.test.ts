@@ -91,6 +91,16 @@ it('countsEveryTargetInOnePartOfTheBar', () => {
   expect(finalCount(rolloutOf('kubernetes-nodes').counts)).toBe(4);
 });
 
+it('countsCancelledTargetsApartFromSkippedOnes', () => {
+  const parts = targetSegments({
+    ...rolloutOf('kubernetes-nodes').counts,
+    skipped: 1,
+    cancelled: 4,
+  });
+  expect(parts).toContainEqual(expect.objectContaining({ word: 'Skipped', count: 1 }));
+  expect(parts).toContainEqual(expect.objectContaining({ word: 'Cancelled', count: 4 }));
+});
+
 it('countsDownBySecondsInTheLastHour', () => {
   expect(countdownText(187_000)).toBe('3:07');
   expect(countdownText(-5)).toBe('0:00');

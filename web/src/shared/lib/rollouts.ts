@@ -131,8 +131,14 @@ export const TARGET_GROUPS = {
   skipped: {
     tone: 'offline',
     word: 'Skipped',
-    statuses: ['skipped', 'cancelled'],
-    count: (counts) => counts.skipped + counts.cancelled,
+    statuses: ['skipped'],
+    count: (counts) => counts.skipped,
+  },
+  cancelled: {
+    tone: 'offline',
+    word: 'Cancelled',
+    statuses: ['cancelled'],
+    count: (counts) => counts.cancelled,
   },
   pending: {
     tone: 'unknown',
