@@ -103,7 +103,7 @@ public final class Notices {
         return switch (event) {
             case ROLLOUT_WAITING_APPROVAL -> " Review the previous wave, then approve or abort.";
             case ROLLOUT_PAUSED ->
-                    " No more agents will change. Check the failed ones, then resume, retry or roll back.";
+                    " No more agents will change. Check the failed ones, then fix the change, roll back, retry or resume.";
             case ROLLOUT_FAILED ->
                     " It will not continue by itself: an operator has to abort it or roll it back.";
             case ROLLOUT_ROLLED_BACK ->

@@ -1,5 +1,6 @@
 package dev.myriarch.rollout;
 
+import dev.myriarch.base.Plural;
 import dev.myriarch.rollout.FleetView.Candidate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +38,9 @@ final class Latecomers {
         changes.add(
                 new RolloutChange.AddEvent(
                         RolloutEvent.bySystem(
-                                now, "targets_added", late.size() + " agents joined late")));
+                                now,
+                                "targets_added",
+                                Plural.of(late.size(), "agent") + " joined late")));
         return new Change.OfRollout(rollout.id(), rollout.state().updatedAt(), changes);
     }
 }

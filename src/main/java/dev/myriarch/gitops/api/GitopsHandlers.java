@@ -214,7 +214,7 @@ public final class GitopsHandlers {
         if (!confirmed) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "this revision is not waiting for confirmation; check the latest one");
+                    "this revision is not waiting for confirmation; check the latest one, and give its full hash");
         }
         return askForSync();
     }
