@@ -171,7 +171,7 @@ final class PlanDraft {
                                         view.fleet(),
                                         words(goal.to()),
                                         Plural.of(lacking.size(), "agent"))));
-        reason = lacking.size() + " agents lack " + goal.to();
+        reason = goal.to() + " is missing on " + Plural.of(lacking.size(), "agent");
     }
 
     /** A revision is as short as in the log lines of the sync that brought it. */
@@ -201,7 +201,7 @@ final class PlanDraft {
                         .filter(each -> !Latecomers.isTarget(live.rollout().id(), each))
                         .toList();
         if (!late.isEmpty()) {
-            reason = late.size() + " agents joined late and were added to the last wave";
+            reason = Plural.of(late.size(), "agent") + " joined the last wave late";
             changes.add(Latecomers.join(view, live.rollout(), late, now));
         }
     }
