@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -25,6 +26,9 @@ import java.util.stream.Collectors;
 final class HostileProvider implements ProviderHttp {
     static final URI ISSUER = URI.create("https://id.example");
     static final URI KEYS = URI.create(ISSUER + "/keys");
+
+    /** By key ID, for all tests: generating an RSA key takes about a second. */
+    private static final Map<String, KeyPair> GENERATED = new ConcurrentHashMap<>();
 
     private final Map<String, KeyPair> keys = new LinkedHashMap<>();
 
@@ -51,10 +55,14 @@ final class HostileProvider implements ProviderHttp {
     }
 
     void addKey(String id) {
+        keys.put(id, GENERATED.computeIfAbsent(id, _ -> generate()));
+    }
+
+    private static KeyPair generate() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048);
-            keys.put(id, generator.generateKeyPair());
+            return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }
