@@ -58,6 +58,11 @@ final class HostileProvider implements ProviderHttp {
         keys.put(id, GENERATED.computeIfAbsent(id, _ -> generate()));
     }
 
+    /** Signs with a key that no other provider has, under the same key ID. */
+    void replaceKey() {
+        keys.put(keyId, generate());
+    }
+
     private static KeyPair generate() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");

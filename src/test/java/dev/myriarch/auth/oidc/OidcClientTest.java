@@ -146,6 +146,7 @@ final class OidcClientTest {
                         "a key of somebody else",
                         each -> {
                             HostileProvider other = new HostileProvider();
+                            other.replaceKey();
                             each.forge =
                                     _ -> {
                                         other.claims.putAll(each.claims);
