@@ -108,6 +108,8 @@ final class Facts {
                 .filter(config -> config.status() == RemoteConfigStatus.FAILED)
                 .filter(config -> config.hash().equals(agent.wanted().failed()))
                 .map(Reported.RemoteConfig::error)
+                // The stored error of an apply timeout also names the unhealthy component.
+                .filter(error -> !agent.history().rejection().startsWith(error))
                 .orElse(agent.history().rejection());
     }
 
