@@ -185,9 +185,13 @@ final class AnswerBuilder {
         }
         // Without a body it counts as sent, so that the next heartbeats do not ask again.
         SessionState state = session.state();
+        OfferHistory offers =
+                state.offers().withOffer(offer.hash(), now, stale && body.isPresent());
         session.state(
                 state.withOffers(
-                        state.offers().withOffer(offer.hash(), now, stale && body.isPresent())));
+                        LostFirstOffer.isDue(state, offer.hash())
+                                ? offers.withRepeatAfterApplied()
+                                : offers));
     }
 
     private void tell(AgentSession session, Reconciliation.Offer offer, Instant now) {
@@ -214,7 +218,11 @@ final class AnswerBuilder {
         } else if (agent.wanted().isFailed(offer.hash())) {
             text += " again, because the collector is healthy and runs it";
             details.put("reason", "recovered");
-            metrics.offeredAfterRecovery();
+            metrics.offeredAgain("recovered");
+        } else if (LostFirstOffer.isDue(session.state(), offer.hash())) {
+            text += " again, because the collector does not run it";
+            details.put("reason", "not_running");
+            metrics.offeredAgain("not_running");
         }
         AgentEvent event =
                 AgentEventType.CONFIG_OFFERED.event(

@@ -18,6 +18,7 @@ import java.util.SequencedMap;
  * @param notedLock the lock of a Bridge that was noted last
  * @param sentPackages the package that was sent last
  * @param recovery the last check whether the collector runs a configuration that had failed
+ * @param repeatedAfterApplied this connection made the offer of {@link LostFirstOffer}
  */
 record OfferHistory(
         SequencedMap<ConfigHash, Instant> offered,
@@ -25,7 +26,8 @@ record OfferHistory(
         Optional<ConfigHash> staleOffered,
         Optional<String> notedLock,
         Optional<PackageRule.Sent> sentPackages,
-        Optional<FailedConfigRecovery.Check> recovery) {
+        Optional<FailedConfigRecovery.Check> recovery,
+        boolean repeatedAfterApplied) {
     /** Offers that are remembered; a configuration that came before them is offered as new. */
     private static final int REMEMBERED = 8;
 
@@ -42,7 +44,8 @@ record OfferHistory(
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
 
     OfferHistory {
         offered = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(offered));
@@ -75,23 +78,50 @@ record OfferHistory(
                 stale ? Optional.of(hash) : staleOffered,
                 notedLock,
                 sentPackages,
-                recovery);
+                recovery,
+                repeatedAfterApplied);
     }
 
     OfferHistory withWindow(Optional<ApplyingWindow> newWindow, Optional<ConfigHash> newStale) {
-        return new OfferHistory(offered, newWindow, newStale, notedLock, sentPackages, recovery);
+        return new OfferHistory(
+                offered,
+                newWindow,
+                newStale,
+                notedLock,
+                sentPackages,
+                recovery,
+                repeatedAfterApplied);
     }
 
     OfferHistory withNotedLock(Optional<String> lock) {
-        return new OfferHistory(offered, window, staleOffered, lock, sentPackages, recovery);
+        return new OfferHistory(
+                offered, window, staleOffered, lock, sentPackages, recovery, repeatedAfterApplied);
     }
 
     OfferHistory withPackages(PackageRule.Sent sent) {
         return new OfferHistory(
-                offered, window, staleOffered, notedLock, Optional.of(sent), recovery);
+                offered,
+                window,
+                staleOffered,
+                notedLock,
+                Optional.of(sent),
+                recovery,
+                repeatedAfterApplied);
     }
 
     OfferHistory withRecovery(Optional<FailedConfigRecovery.Check> check) {
-        return new OfferHistory(offered, window, staleOffered, notedLock, sentPackages, check);
+        return new OfferHistory(
+                offered,
+                window,
+                staleOffered,
+                notedLock,
+                sentPackages,
+                check,
+                repeatedAfterApplied);
+    }
+
+    OfferHistory withRepeatAfterApplied() {
+        return new OfferHistory(
+                offered, window, staleOffered, notedLock, sentPackages, recovery, true);
     }
 }

@@ -74,6 +74,7 @@ final class OpampMetrics {
                         "reason");
         reoffers.begin("stale_applying");
         reoffers.begin("recovered");
+        reoffers.begin("not_running");
         packages =
                 registry.counter(
                         "myriarch_opamp_package_offers_total",
@@ -165,8 +166,8 @@ final class OpampMetrics {
         }
     }
 
-    void offeredAfterRecovery() {
-        reoffers.increment("recovered");
+    void offeredAgain(String reason) {
+        reoffers.increment(reason);
     }
 
     void packagesOffered(String reason) {

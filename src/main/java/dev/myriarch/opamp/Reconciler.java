@@ -94,7 +94,10 @@ final class Reconciler {
             return offered(desired, Optional.empty());
         }
         return switch (about.get().status()) {
-            case APPLIED -> Reconciliation.Owed.NOTHING;
+            case APPLIED ->
+                    LostFirstOffer.isDue(state, desired)
+                            ? offered(desired, Optional.empty())
+                            : Reconciliation.Owed.NOTHING;
             // Not marked any more, so somebody wants another try.
             case FAILED ->
                     FailedMark.isUnanswered(state, about.get())

@@ -85,6 +85,21 @@ class SupervisorScenarioTest {
     }
 
     @Test
+    void anOfferThatAStartingSupervisorLostIsRepeated() throws IOException, InterruptedException {
+        Supervisor.Setup setup = setup("lost-offer");
+        Files.createDirectories(setup.folder());
+        startSlowly(setup);
+
+        awaitEvent("lost-offer", "warning", "running configuration differs");
+        awaitEvent("lost-offer", "info", "offered the configuration again");
+        awaitAgent(
+                "lost-offer",
+                "running it",
+                agent -> ApiClient.text(agent, "summary.state").equals("ok"));
+        assertThat(offers("lost-offer")).isEqualTo(2);
+    }
+
+    @Test
     void aRestartThatAnOperatorAskedForIsNoFailure() {
         start(setup("restart"));
         Value before = awaitAgent("restart", "in sync", SupervisorScenarioTest::settled);

@@ -107,6 +107,31 @@ class ConfigProofPgTest {
         return sequence + 1;
     }
 
+    private boolean isOfferedAfter(int seconds, long sequence) {
+        desk.clock.set(Fixture.NOW.plusSeconds(seconds));
+        return Desk.answer(conversation, AgentMessages.of(SUPERVISOR, sequence).build())
+                .hasRemoteConfig();
+    }
+
+    @Test
+    void aFirstOfferThatIsAppliedAndDoesNotRunIsRepeatedOnce() {
+        desk.desired = Optional.of(offered("001"));
+        replay("000", "006");
+        long sequence =
+                Recording.agent("websocket", "006", "006").getLast().agentMessage().getSequenceNum()
+                        + 1;
+        assertThat(isOfferedAfter(100, sequence++)).as("while it runs").isFalse();
+        desk.clock.set(Fixture.NOW.plusSeconds(30));
+        sequence =
+                reports(
+                        "receivers: {nop: {}}\nexporters: {nop: {}}\nservice: {pipelines: {traces: {receivers: [nop], exporters: [nop]}}}\n",
+                        sequence);
+        assertThat(shown()).contains(Result.DIFFERS);
+
+        assertThat(isOfferedAfter(120, sequence++)).isTrue();
+        assertThat(isOfferedAfter(300, sequence)).isFalse();
+    }
+
     @Test
     void aRealCollectorProvesItsConfigurationAndNothingIsToldOfIt() {
         desk.desired = Optional.of(offered("001"));
