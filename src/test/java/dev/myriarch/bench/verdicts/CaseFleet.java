@@ -69,6 +69,9 @@ final class CaseFleet implements AutoCloseable {
     private final TcpProxy proxy;
     private final Map<String, Supervisor> hosts = new LinkedHashMap<>();
 
+    /** The rollout before the change. */
+    private Optional<String> earlier = Optional.empty();
+
     CaseFleet(Lab lab, Case change) {
         this.lab = lab;
         this.change = change;
@@ -80,6 +83,12 @@ final class CaseFleet implements AutoCloseable {
         commit(change.name(), "processors: {batch: {timeout: 250ms}}");
         Await.present("the fleet", LIMIT, () -> api.find("/fleets/" + change.name()));
         startHosts();
+        // Hosts that enroll while another case commits can get their first configuration in waves.
+        Await.patiently(
+                () -> "the first rollout",
+                LIMIT,
+                () -> rollout(change.name()).isEmpty() || verdict(change.name()).isPresent());
+        earlier = rollout(change.name()).map(rollout -> ApiClient.text(rollout, "id"));
         String fleet = change.name() + (change.event() == Case.Event.RENAME ? "-new" : "");
         commit(fleet, change.yaml());
         if (change.event() == Case.Event.RECONNECT) {
@@ -117,7 +126,7 @@ final class CaseFleet implements AutoCloseable {
         Await.patiently(
                 () -> "the first configuration",
                 LIMIT,
-                () -> items(api.get(inSync)).size() == count && deliveringAfter(0) == count);
+                () -> items(get(inSync)).size() == count && deliveringAfter(0) == count);
         if (count > HOSTS) {
             for (String host : List.copyOf(hosts.keySet()).subList(HOSTS, count)) {
                 lab.traffic().remove(host);
@@ -199,7 +208,7 @@ final class CaseFleet implements AutoCloseable {
 
     /** The server makes no rollout of a configuration that it knows the collectors to reject. */
     private Optional<String> verdict(String fleet) {
-        if (items(api.get("/agents?state=config_error&fleet=" + fleet)).size() == HOSTS) {
+        if (items(get("/agents?state=config_error&fleet=" + fleet)).size() == HOSTS) {
             return Optional.of("not offered");
         }
         return rollout(fleet)
@@ -208,7 +217,9 @@ final class CaseFleet implements AutoCloseable {
     }
 
     private Optional<Value> rollout(String fleet) {
-        return items(api.get("/rollouts?limit=1&fleet=" + fleet)).stream().findFirst();
+        return items(get("/rollouts?limit=1&fleet=" + fleet)).stream()
+                .findFirst()
+                .filter(rollout -> !earlier.equals(Optional.of(ApiClient.text(rollout, "id"))));
     }
 
     private List<Value> targets(String fleet) {
@@ -235,6 +246,20 @@ final class CaseFleet implements AutoCloseable {
         return hosts.keySet().stream()
                 .filter(host -> lab.traffic().hasDeliveredAfter(host, position))
                 .count();
+    }
+
+    /** Retries, because starting many collectors at once can starve the server. */
+    private Value get(String path) {
+        return Await.present(
+                path,
+                LIMIT,
+                () -> {
+                    try {
+                        return Optional.of(api.get(path));
+                    } catch (AssertionError noResponse) {
+                        return Optional.empty();
+                    }
+                });
     }
 
     private static List<Value> items(Value page) {
