@@ -1,10 +1,9 @@
 package dev.myriarch.app;
 
-import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.api.AgentHandlers;
+import dev.myriarch.agent.api.ExplanationHandlers;
 import dev.myriarch.agent.pg.AgentCountsPg;
 import dev.myriarch.agent.pg.AgentStorePg;
-import dev.myriarch.assignment.AgentExplanation;
 import dev.myriarch.assignment.AssignmentService;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.base.SemanticVersion;
@@ -22,6 +21,7 @@ import dev.myriarch.release.pg.ReleaseStorePg;
 import dev.myriarch.system.ReadOnly;
 import dev.myriarch.system.ReadOnlySwitch;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +36,7 @@ final class AgentsCapability implements Capability {
 
     private final ReleaseStorePg releases;
     private final AgentHandlers handlers;
+    private final ExplanationHandlers explanations;
     private final InventoryGauges gauges;
     private final AgentCountsPg counts;
 
@@ -45,15 +46,14 @@ final class AgentsCapability implements Capability {
             ReadOnlySwitch readOnly,
             SecretRedactor redactor) {
         AgentStorePg agents = core.stores().inventory().agents();
+        AssignmentService assignment = core.repository().assignment();
         releases = new ReleaseStorePg(core.database());
         handlers =
                 new AgentHandlers(
                         agents,
                         new AgentHandlers.Others(
                                 core.stores().repository().rendered()::find,
-                                explainer(
-                                        core.repository().assignment(),
-                                        core.repository().renderings()),
+                                assignment::nearestFleet,
                                 this::newestRelease,
                                 rollouts::targetsOf,
                                 () -> stopped(readOnly),
@@ -61,23 +61,18 @@ final class AgentsCapability implements Capability {
                         core.bus(),
                         core.database().transactions(AgentsCapability::actionStores),
                         core.clock());
+        explanations =
+                new ExplanationHandlers(
+                        agents,
+                        explainer(assignment, core.repository().renderings()),
+                        handlers::cause);
         counts = new AgentCountsPg(core.database());
         gauges = new InventoryGauges(agents, core.leadership(), core.metrics());
     }
 
-    private static AgentHandlers.Explainer explainer(
+    private static ExplanationHandlers.Explainer explainer(
             AssignmentService assignment, RenderingTurns turns) {
-        return new AgentHandlers.Explainer() {
-            @Override
-            public Optional<AgentExplanation> explain(Agent agent, String path) {
-                return turns.take(isOver -> assignment.explain(agent, path, isOver));
-            }
-
-            @Override
-            public Optional<String> nearestFleet(Agent agent) {
-                return assignment.nearestFleet(agent);
-            }
-        };
+        return (agent, path) -> turns.take(isOver -> assignment.explain(agent, path, isOver));
     }
 
     private static AgentHandlers.ActionStores actionStores(Database transaction) {
@@ -112,7 +107,9 @@ final class AgentsCapability implements Capability {
 
     @Override
     public Map<Operation, ApiHandler> handlers() {
-        return handlers.handlers();
+        Map<Operation, ApiHandler> all = new HashMap<>(handlers.handlers());
+        all.putAll(explanations.handlers());
+        return all;
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.myriarch.agent.AgentStore.StoredEvent;
 import dev.myriarch.agent.ListPosition;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.SharedTrouble;
-import dev.myriarch.assignment.AgentExplanation;
 import dev.myriarch.audit.AuditLog;
 import dev.myriarch.auth.Caller;
 import dev.myriarch.base.ErrorCode;
@@ -61,21 +60,6 @@ public final class AgentHandlers {
     private final AgentActions actions;
     private final Others others;
 
-    /** Says why an agent gets the configuration that it gets. */
-    @FunctionalInterface
-    public interface Explainer {
-        /**
-         * @param path keys joined by {@code ::}; only values at or below it are told
-         * @return empty while there is no active revision
-         */
-        Optional<AgentExplanation> explain(Agent agent, String path);
-
-        /** The fleet that an agent without one nearly belongs to, and what is missing, in words. */
-        default Optional<String> nearestFleet(Agent agent) {
-            return Optional.empty();
-        }
-    }
-
     /** What an action of an operator writes to, all or nothing. */
     public record ActionStores(AgentStore agents, AuditLog audit) {}
 
@@ -83,6 +67,7 @@ public final class AgentHandlers {
      * What other capabilities know.
      *
      * @param rendered the text of a configuration that the server rendered
+     * @param nearestFleet the fleet that an unassigned agent nearly matches, and what is missing
      * @param newest the newest stable release of collectors, when one is known
      * @param targets an agent in rollouts that are under way
      * @param stopped why an administrator has stopped all changes; empty while they are allowed
@@ -90,7 +75,7 @@ public final class AgentHandlers {
      */
     public record Others(
             Function<ConfigHash, Optional<byte[]>> rendered,
-            Explainer explainer,
+            Function<Agent, Optional<String>> nearestFleet,
             Supplier<Optional<SemanticVersion>> newest,
             Function<Agent, List<RolloutTargetDto>> targets,
             Supplier<Optional<String>> stopped,
@@ -120,7 +105,6 @@ public final class AgentHandlers {
                 Map.entry(Operation.GET_AGENT_DESIRED_CONFIG, this::desiredConfig),
                 Map.entry(Operation.GET_AGENT_CONFIG_DIFF, this::compareConfigs),
                 Map.entry(Operation.GET_AGENT_COMPONENTS, this::components),
-                Map.entry(Operation.EXPLAIN_AGENT, this::explain),
                 Map.entry(Operation.RESTART_AGENT, action(AgentAction.RESTART)),
                 Map.entry(Operation.RESYNC_AGENT, action(AgentAction.RESYNC)),
                 Map.entry(Operation.REENROLL_AGENT, action(AgentAction.REENROLL)),
@@ -152,6 +136,11 @@ public final class AgentHandlers {
                 .toList();
     }
 
+    /** Why the agent is in its state, as the agent list shows it. */
+    public Optional<String> cause(Agent agent) {
+        return AgentBodies.cause(agent, around(List.of(agent)));
+    }
+
     /** Of collectors that no fleet matches, the first one stands for the others. */
     private SharedTrouble withNearestFleet(SharedTrouble trouble) {
         if (trouble.state() != AgentState.NO_FLEET) {
@@ -160,7 +149,7 @@ public final class AgentHandlers {
         return trouble.examples().stream()
                 .findFirst()
                 .flatMap(example -> agents.find(example.id()))
-                .flatMap(others.explainer()::nearestFleet)
+                .flatMap(others.nearestFleet())
                 .map(nearest ->
                         new SharedTrouble(
                                 trouble.state(), nearest, trouble.agents(), trouble.examples()))
@@ -175,7 +164,7 @@ public final class AgentHandlers {
         return new AgentBodies.Surroundings(
                 newest,
                 agents.standings(shown.stream().map(Agent::id).toList()),
-                others.explainer()::nearestFleet);
+                others.nearestFleet());
     }
 
     private ApiResponse list(ApiRequest request) {
@@ -319,20 +308,5 @@ public final class AgentHandlers {
 
     private static AgentConfigs.Source source(ApiRequest request, String parameter) {
         return AgentConfigs.Source.of(request.required(Query.class).text(parameter).orElseThrow());
-    }
-
-    private ApiResponse explain(ApiRequest request) {
-        Agent agent = visible.agent(request);
-        AgentExplanation explanation =
-                others.explainer()
-                        .explain(agent, request.required(Query.class).text("path").orElse(""))
-                        .orElseThrow(() ->
-                                new MyriarchException(
-                                        ErrorCode.NOT_FOUND, "no revision has been applied yet"));
-        return ApiResponse.json(
-                ExplanationBodies.explanation(
-                                explanation.within(VisibleAgents.fleets(request)),
-                                AgentBodies.cause(agent, around(List.of(agent))))
-                        .toValue());
     }
 }

@@ -70,7 +70,7 @@ final class AgentActionsServerTest {
                                         stored.agents,
                                         new AgentHandlers.Others(
                                                 stored.configs::find,
-                                                (_, _) -> Optional.empty(),
+                                                _ -> Optional.empty(),
                                                 Optional::empty,
                                                 _ -> List.of(),
                                                 () -> stopped,

@@ -28,9 +28,11 @@ import dev.myriarch.gen.ConfigLayerDto;
 import dev.myriarch.gen.ConfigValueDto;
 import dev.myriarch.gen.FleetVerdictDto;
 import dev.myriarch.gen.GitOpsIssueDto;
+import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.PackageStatusDto;
 import dev.myriarch.gen.PackageStatusesDto;
 import dev.myriarch.gitops.Snapshot;
+import dev.myriarch.http.ApiHandler;
 import dev.myriarch.json.Json;
 import dev.myriarch.system.api.QueryCheck;
 import dev.myriarch.testing.AgentReports;
@@ -45,6 +47,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,25 +75,26 @@ final class AgentServerTest {
 
     @BeforeEach
     void start() throws IOException {
-        server =
-                ApiServer.start(
-                        new AgentHandlers(
-                                        stored.agents,
-                                        new AgentHandlers.Others(
-                                                stored.configs::find,
-                                                this::explain,
-                                                () -> newest,
-                                                _ -> List.of(),
-                                                Optional::empty,
-                                                TestRedactor.create()),
-                                        new DirectBus(),
-                                        DATABASE.database()
-                                                .transactions(_ -> {
-                                                    throw new AssertionError("nothing is done");
-                                                }),
-                                        InstantSource.fixed(SampleAgents.NOW))
-                                .handlers(),
-                        List.of(new QueryCheck()));
+        AgentHandlers agents =
+                new AgentHandlers(
+                        stored.agents,
+                        new AgentHandlers.Others(
+                                stored.configs::find,
+                                _ -> Optional.empty(),
+                                () -> newest,
+                                _ -> List.of(),
+                                Optional::empty,
+                                TestRedactor.create()),
+                        new DirectBus(),
+                        DATABASE.database()
+                                .transactions(_ -> {
+                                    throw new AssertionError("nothing is done");
+                                }),
+                        InstantSource.fixed(SampleAgents.NOW));
+        Map<Operation, ApiHandler> handlers = new HashMap<>(agents.handlers());
+        handlers.putAll(
+                new ExplanationHandlers(stored.agents, this::explain, agents::cause).handlers());
+        server = ApiServer.start(handlers, List.of(new QueryCheck()));
     }
 
     private Optional<AgentExplanation> explain(Agent agent, String path) {

@@ -56,7 +56,7 @@ final class UpdaterLinkServerTest {
                                         stored.agents,
                                         new AgentHandlers.Others(
                                                 stored.configs::find,
-                                                (_, _) -> Optional.empty(),
+                                                _ -> Optional.empty(),
                                                 Optional::empty,
                                                 _ -> List.of(),
                                                 Optional::empty,
