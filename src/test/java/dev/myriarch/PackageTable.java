@@ -91,6 +91,10 @@ final class PackageTable {
                         "db: sessions outside the pool",
                         "metrics: what the bus drops and ignores is counted"),
                 core("agent"),
+                core(
+                        "agent.drift",
+                        "agent: the verdict",
+                        "redaction: secrets are compared by hash"),
                 adapter("agent.pg", "agent", "db: its SQL"),
                 api(
                         "agent.api",
@@ -410,6 +414,7 @@ final class PackageTable {
                                 "domain: identifiers and statuses",
                                 "cluster: pushes follow events",
                                 "agent: what agents report is stored",
+                                "agent.drift: compares the effective configuration with the offer",
                                 "audit: refused claims and held-back configurations are recorded",
                                 "artifact: updaters are offered packages",
                                 "assignment: registration assigns",

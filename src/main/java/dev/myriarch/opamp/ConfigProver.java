@@ -3,6 +3,9 @@ package dev.myriarch.opamp;
 import dev.myriarch.agent.AgentEventType;
 import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.ConfigProof;
+import dev.myriarch.agent.drift.EffectiveConfigComparator;
+import dev.myriarch.agent.drift.OfferedConfig;
+import dev.myriarch.agent.drift.OversizedReport;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
@@ -144,7 +147,7 @@ final class ConfigProver implements FailedConfigRecovery.Comparisons {
     @Override
     public boolean contains(ConfigHash whole, ConfigHash part) {
         Optional<Value> asReport = offered(whole).map(OfferedConfig::hidden);
-        return RunningConfig.compare(part, offered(part), whole, asReport).result()
+        return EffectiveConfigComparator.compare(part, offered(part), whole, asReport).result()
                 == ConfigProof.Result.VERIFIED;
     }
 
@@ -164,7 +167,7 @@ final class ConfigProver implements FailedConfigRecovery.Comparisons {
                 latest.filter(each -> each.hash().equals(report))
                         .flatMap(EffectiveConfigReport::tree);
         if (atHand.isPresent()) {
-            return Optional.of(RunningConfig.compare(offer, offered, report, atHand));
+            return Optional.of(EffectiveConfigComparator.compare(offer, offered, report, atHand));
         }
         return inventory
                 .store()
@@ -174,7 +177,7 @@ final class ConfigProver implements FailedConfigRecovery.Comparisons {
                         OversizedReport.reasonIn(text)
                                 .map(reason -> ConfigProof.unknown(offer, report, reason))
                                 .orElseGet(() ->
-                                        RunningConfig.compare(
+                                        EffectiveConfigComparator.compare(
                                                 offer, offered, report, ConfigText.parse(text))));
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.opamp;
 
+import dev.myriarch.agent.drift.OversizedReport;
 import dev.myriarch.base.Sha256;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;

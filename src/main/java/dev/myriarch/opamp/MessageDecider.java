@@ -1,6 +1,7 @@
 package dev.myriarch.opamp;
 
 import dev.myriarch.agent.AgentEventType;
+import dev.myriarch.agent.drift.OversizedReport;
 import dev.myriarch.domain.AgentKind;
 import dev.myriarch.domain.ConfigHash;
 import java.nio.charset.StandardCharsets;

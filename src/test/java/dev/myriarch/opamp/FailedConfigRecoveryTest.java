@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.ReportedFields;
+import dev.myriarch.agent.drift.EffectiveConfigComparator;
+import dev.myriarch.agent.drift.OfferedConfig;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.RemoteConfigStatus;
 import dev.myriarch.opamp.FailedConfigRecovery.Check;
@@ -140,7 +142,7 @@ final class FailedConfigRecoveryTest {
         @Override
         public Optional<ConfigProof> withReport(ConfigHash offer, ConfigHash report) {
             return Optional.of(
-                    RunningConfig.compare(
+                    EffectiveConfigComparator.compare(
                             offer,
                             OfferedConfig.of(text(offer), SecretRedactor.withoutHashes()),
                             report,

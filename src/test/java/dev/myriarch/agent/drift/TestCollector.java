@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.opamp.proto.AgentToServer;
@@ -19,15 +19,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** The real collector without a supervisor, to see what it makes of a configuration. */
-record TestCollector(Path binary, Path directory) {
+public record TestCollector(Path binary, Path directory) {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(?:env:)?(\\w+)}");
 
     /**
      * What the collector sent over OpAMP, and what {@code print-config} prints of the same file.
      */
-    record Run(EffectiveConfig report, String printed) {}
+    public record Run(EffectiveConfig report, String printed) {}
 
-    static TestCollector in(Path directory, Class<?> test) {
+    public static TestCollector in(Path directory, Class<?> test) {
         Optional<Path> binary =
                 Supervisor.folder()
                         .map(peers -> peers.resolve("otelcol-0.164.0"))
@@ -37,7 +37,7 @@ record TestCollector(Path binary, Path directory) {
     }
 
     /** Empty when the collector rejects the configuration. Starts no component. */
-    Optional<String> print(String config) {
+    public Optional<String> print(String config) {
         try {
             Process process = start(config, "print-config", "--validate");
             return exitCode(process) == 0
@@ -49,7 +49,7 @@ record TestCollector(Path binary, Path directory) {
     }
 
     /** Runs the collector until it reports; {@code @SERVER@} is the URL for its opamp extension. */
-    Run run(String template) throws IOException {
+    public Run run(String template) throws IOException {
         CompletableFuture<EffectiveConfig> report = new CompletableFuture<>();
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.ConfigProof.Result;
 import dev.myriarch.base.Value;
+import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.redaction.ConfigText;
 import dev.myriarch.redaction.SecretRedactor;
 import dev.myriarch.testing.Samples;
@@ -29,10 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compares public collector configurations with what the real collector makes of them: each file as
  * it is, and reduced to the components of the test collector. The files name outside hosts and
- * directories, so they go through {@code print-config}, which starts no component. {@link
- * RunningConfigCollectorTest} shows that this prints what a collector reports.
+ * directories, so they go through {@code print-config}, which starts no component. {@code
+ * EffectiveConfigCollectorTest} shows that this prints what a collector reports.
  */
-class RunningConfigSamplesTest {
+class EffectiveConfigComparatorSamplesTest {
     private static final SecretRedactor REDACTOR = TestRedactor.create();
 
     private static final Map<String, Set<String>> TYPES =
@@ -96,10 +97,10 @@ class RunningConfigSamplesTest {
             return false;
         }
         ConfigProof proof =
-                RunningConfig.compare(
-                        Fixture.NEW,
+                EffectiveConfigComparator.compare(
+                        ConfigHash.of(new byte[] {1}),
                         OfferedConfig.of(offer, REDACTOR),
-                        Fixture.OLD,
+                        ConfigHash.of(new byte[] {2}),
                         REDACTOR.readConfig(report.get()).tree());
         counts.merge(form + " " + proof.result().text(), 1, Integer::sum);
         String line =
@@ -177,7 +178,7 @@ class RunningConfigSamplesTest {
     private static Value known(Value parent, String section) {
         List<String> ids =
                 parent.at(section).elementsOrEmpty().stream()
-                        .map(SameScalar::text)
+                        .map(ScalarComparator::text)
                         .filter(id -> isKnown(section, id))
                         .toList();
         return Value.ofTexts(ids.isEmpty() && isKnown(section, "nop") ? List.of("nop") : ids);

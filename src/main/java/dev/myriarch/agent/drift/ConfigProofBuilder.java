@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.ConfigProof.Difference;
@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Collects the mismatches of one comparison and derives its result. Confined to that comparison.
  */
-final class ProofBuilder {
+final class ConfigProofBuilder {
     private static final int MAX_LISTED = 50;
     private static final int MAX_TEXT = 200;
 
@@ -57,9 +57,9 @@ final class ProofBuilder {
         doubted.clear();
     }
 
-    void note(Match match, ConfigPath path, String offered, String reported) {
-        if (match != Match.SAME) {
-            (match == Match.DIFFERENT ? differences : unsure)
+    void note(ValueMatch match, ConfigPath path, String offered, String reported) {
+        if (match != ValueMatch.SAME) {
+            (match == ValueMatch.DIFFERENT ? differences : unsure)
                     .add(new Difference(cut(path.text()), cut(offered), cut(reported)));
         }
     }

@@ -1,13 +1,13 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
-/** How a reported value relates to an offered one. */
-enum Match {
+/** The result of comparing one reported value with the offered one. */
+enum ValueMatch {
     SAME,
     /** Another text, which may be the collector's spelling of the same value. */
     UNSURE,
     DIFFERENT;
 
-    static Match sure(boolean same) {
+    static ValueMatch sure(boolean same) {
         return same ? SAME : DIFFERENT;
     }
 }

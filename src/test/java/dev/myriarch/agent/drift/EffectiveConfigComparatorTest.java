@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,17 +17,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RunningConfigTest {
-    private static final ConfigHash OFFER = Fixture.NEW;
-    private static final ConfigHash REPORT = Fixture.OLD;
+class EffectiveConfigComparatorTest {
+    private static final ConfigHash OFFER = ConfigHash.of(new byte[] {1});
+    private static final ConfigHash REPORT = ConfigHash.of(new byte[] {2});
     private static final SecretRedactor REDACTOR = TestRedactor.create();
 
     static ConfigProof compare(String offer, String report) {
         Optional<OfferedConfig> offered = OfferedConfig.of(offer, REDACTOR);
         SecretRedactor.Redacted reported = REDACTOR.readConfig(report);
         ConfigProof stored =
-                RunningConfig.compare(OFFER, offered, REPORT, ConfigText.parse(reported.text()));
-        assertThat(RunningConfig.compare(OFFER, offered, REPORT, reported.tree()))
+                EffectiveConfigComparator.compare(
+                        OFFER, offered, REPORT, ConfigText.parse(reported.text()));
+        assertThat(EffectiveConfigComparator.compare(OFFER, offered, REPORT, reported.tree()))
                 .as("from the message")
                 .isEqualTo(stored);
         return stored;

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import dev.myriarch.base.Value;
 import java.util.ArrayDeque;
@@ -12,8 +12,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Finds the entries of an offered list of scalars in the reported list. Confined to one call. */
-final class ScalarLists {
+/**
+ * Pairs the entries of an offered list of scalars with those of the reported list, which may have
+ * another order and more entries. Confined to one call.
+ */
+final class ScalarListMatcher {
     /** Entries without an equal text are compared with each other, which takes quadratic time. */
     private static final int MAX_COMPARISONS = 2500;
 
@@ -32,9 +35,9 @@ final class ScalarLists {
      * @param unpaired by index in the offer: whether the entry is certainly missing
      * @param ordered whether the paired entries can be in the offered order
      */
-    record Pairing(Map<Integer, Match> unpaired, boolean ordered) {}
+    record Pairing(Map<Integer, ValueMatch> unpaired, boolean ordered) {}
 
-    private ScalarLists(
+    private ScalarListMatcher(
             List<Value> offered, List<Value> hidden, List<Value> reported, ConfigPath path) {
         this.offered = offered;
         this.hidden = hidden;
@@ -46,10 +49,10 @@ final class ScalarLists {
 
     static Pairing pair(
             List<Value> offered, List<Value> hidden, List<Value> reported, ConfigPath path) {
-        ScalarLists lists = new ScalarLists(offered, hidden, reported, path);
+        ScalarListMatcher lists = new ScalarListMatcher(offered, hidden, reported, path);
         if (offered.size() == reported.size()
                 && IntStream.range(0, offered.size())
-                        .allMatch(i -> lists.match(i, i) == Match.SAME)) {
+                        .allMatch(i -> lists.match(i, i) == ValueMatch.SAME)) {
             return new Pairing(Map.of(), true);
         }
         lists.pairEqualTexts();
@@ -63,11 +66,11 @@ final class ScalarLists {
     private void pairEqualTexts() {
         for (int i = 0; i < reported.size(); i++) {
             free.add(i);
-            byText.computeIfAbsent(SameScalar.text(reported.get(i)), _ -> new ArrayDeque<>())
+            byText.computeIfAbsent(ScalarComparator.text(reported.get(i)), _ -> new ArrayDeque<>())
                     .add(i);
         }
         for (int i = 0; i < offered.size(); i++) {
-            Deque<Integer> equal = byText.get(SameScalar.text(hidden.get(i)));
+            Deque<Integer> equal = byText.get(ScalarComparator.text(hidden.get(i)));
             if (equal != null && !equal.isEmpty()) {
                 positions[i] = equal.remove();
                 free.remove(positions[i]);
@@ -75,39 +78,39 @@ final class ScalarLists {
         }
     }
 
-    private Map<Integer, Match> pairOthers() {
+    private Map<Integer, ValueMatch> pairOthers() {
         int[] open = IntStream.range(0, offered.size()).filter(i -> positions[i] < 0).toArray();
         boolean tooMany = (long) open.length * free.size() > MAX_COMPARISONS;
         List<Integer> candidates = List.copyOf(free);
-        Map<Integer, Match> unpaired = new TreeMap<>();
+        Map<Integer, ValueMatch> unpaired = new TreeMap<>();
         for (int index : open) {
-            Match match = tooMany ? Match.UNSURE : search(index, candidates);
-            if (match != Match.SAME) {
+            ValueMatch match = tooMany ? ValueMatch.UNSURE : search(index, candidates);
+            if (match != ValueMatch.SAME) {
                 unpaired.put(index, match);
             }
         }
         return unpaired;
     }
 
-    private Match search(int index, List<Integer> candidates) {
+    private ValueMatch search(int index, List<Integer> candidates) {
         // A collector may drop a repeated or an empty entry, and a reference may be either.
-        String text = SameScalar.text(offered.get(index));
+        String text = ScalarComparator.text(offered.get(index));
         boolean possible =
                 text.isEmpty()
                         || text.contains("${")
-                        || byText.containsKey(SameScalar.text(hidden.get(index)));
+                        || byText.containsKey(ScalarComparator.text(hidden.get(index)));
         for (int candidate : candidates) {
-            Match match = match(index, candidate);
-            if (match == Match.SAME && free.remove(candidate)) {
-                return Match.SAME;
+            ValueMatch match = match(index, candidate);
+            if (match == ValueMatch.SAME && free.remove(candidate)) {
+                return ValueMatch.SAME;
             }
-            possible |= match != Match.DIFFERENT;
+            possible |= match != ValueMatch.DIFFERENT;
         }
-        return possible ? Match.UNSURE : Match.DIFFERENT;
+        return possible ? ValueMatch.UNSURE : ValueMatch.DIFFERENT;
     }
 
-    private Match match(int index, int position) {
-        return SameScalar.compare(
+    private ValueMatch match(int index, int position) {
+        return ScalarComparator.compare(
                 offered.get(index), hidden.get(index), reported.get(position), path);
     }
 }

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import dev.myriarch.base.GoDuration;
 import java.math.BigDecimal;
@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Compares numbers, durations and sizes across the spellings that collectors accept and report. */
-final class Quantities {
+final class QuantityComparator {
     private static final int MAX_LENGTH = 40;
 
     /** No leading zero: a component may read such a text as octal. */
@@ -21,10 +21,10 @@ final class Quantities {
     private static final Pattern SIZE =
             Pattern.compile("(\\d++(?:\\.\\d++)?) ?(?:b|([kmgtp])(i?)b?)");
 
-    private Quantities() {}
+    private QuantityComparator() {}
 
     /** Empty unless both are quantities of one kind. */
-    static Optional<Match> compare(String offered, String reported) {
+    static Optional<ValueMatch> compare(String offered, String reported) {
         if (offered.length() > MAX_LENGTH || reported.length() > MAX_LENGTH) {
             return Optional.empty();
         }
@@ -40,7 +40,7 @@ final class Quantities {
         }
         // A duration without a unit counts nanoseconds.
         if (isEqual(number, otherNanos) || isEqual(nanos, otherNumber)) {
-            return Optional.of(Match.SAME);
+            return Optional.of(ValueMatch.SAME);
         }
         List<BigDecimal> sizes = bytes(offered);
         List<BigDecimal> otherSizes = bytes(reported);
@@ -48,14 +48,14 @@ final class Quantities {
             return Optional.empty();
         }
         if (sizes.stream().anyMatch(otherSizes::contains)) {
-            return Optional.of(Match.SAME);
+            return Optional.of(ValueMatch.SAME);
         }
         // A size is certain only in bytes: "5m" may be minutes, and "1GiB" may come back rounded.
         boolean sure =
                 otherNumber.isPresent()
                         && offered.toLowerCase(Locale.ROOT).endsWith("b")
                         && sizes.getFirst().signum() != 0;
-        return Optional.of(sure ? Match.DIFFERENT : Match.UNSURE);
+        return Optional.of(sure ? ValueMatch.DIFFERENT : ValueMatch.UNSURE);
     }
 
     static boolean isQuantity(String text) {
@@ -76,13 +76,13 @@ final class Quantities {
      * Components replace zero with their default, clear a deprecated setting once they have
      * migrated it, and keep numbers in narrower types.
      */
-    private static Match numbers(BigDecimal offered, BigDecimal reported) {
+    private static ValueMatch numbers(BigDecimal offered, BigDecimal reported) {
         if (offered.compareTo(reported) == 0) {
-            return Match.SAME;
+            return ValueMatch.SAME;
         }
         boolean fraction = offered.stripTrailingZeros().scale() > 0;
         if (fraction && offered.floatValue() == reported.floatValue()) {
-            return Match.SAME;
+            return ValueMatch.SAME;
         }
         boolean narrowed =
                 whole(offered).compareTo(reported) == 0
@@ -90,8 +90,8 @@ final class Quantities {
         // A negative number wraps around in an unsigned setting.
         boolean wrapped = offered.signum() < 0 && reported.doubleValue() >= Integer.MAX_VALUE;
         return offered.signum() == 0 || reported.signum() == 0 || narrowed || wrapped
-                ? Match.UNSURE
-                : Match.DIFFERENT;
+                ? ValueMatch.UNSURE
+                : ValueMatch.DIFFERENT;
     }
 
     private static boolean isEqual(Optional<BigDecimal> one, Optional<BigDecimal> other) {
@@ -112,7 +112,7 @@ final class Quantities {
     private static List<BigDecimal> bytes(String text) {
         Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
-            return number(text).map(Quantities::whole).stream().toList();
+            return number(text).map(QuantityComparator::whole).stream().toList();
         }
         BigDecimal count = new BigDecimal(size.group(1));
         int power = size.group(2) == null ? 0 : "kmgtp".indexOf(size.group(2)) + 1;

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param scheme lower case; like the other parts, empty when the text has none
  */
-record EndpointText(String scheme, String host, String port, String path) {
+record EndpointAddress(String scheme, String host, String port, String path) {
     private static final int MAX_LENGTH = 2000;
 
     private static final Pattern FORM =
@@ -22,7 +22,7 @@ record EndpointText(String scheme, String host, String port, String path) {
 
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
-    static Optional<EndpointText> parse(String text) {
+    static Optional<EndpointAddress> parse(String text) {
         if (text.length() > MAX_LENGTH) {
             return Optional.empty();
         }
@@ -31,23 +31,24 @@ record EndpointText(String scheme, String host, String port, String path) {
             return Optional.empty();
         }
         return Optional.of(
-                new EndpointText(part(parts, 1), part(parts, 2), part(parts, 3), part(parts, 4)));
+                new EndpointAddress(
+                        part(parts, 1), part(parts, 2), part(parts, 3), part(parts, 4)));
     }
 
     private static String part(Matcher parts, int group) {
         return parts.group(group) == null ? "" : parts.group(group);
     }
 
-    boolean contradicts(EndpointText other) {
+    boolean contradicts(EndpointAddress other) {
         boolean web = scheme.startsWith("http") && other.scheme.startsWith("http");
         return (web && !scheme.equals(other.scheme))
                 || (areBothSetAndUnequal(host, other.host) && !mayBeHostOf(other))
                 || areBothSetAndUnequal(port, other.port)
-                || !SameScalar.resembles(path, other.path);
+                || !ScalarComparator.resembles(path, other.path);
     }
 
     /** An IPv6 address has several spellings, and a name may end with a dot. */
-    private boolean mayBeHostOf(EndpointText other) {
+    private boolean mayBeHostOf(EndpointAddress other) {
         return (host.startsWith("[") && other.host.startsWith("["))
                 || (LOOPBACK.contains(host) && LOOPBACK.contains(other.host))
                 || host.equals(other.host + ".")

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +9,8 @@ import java.util.List;
  *
  * @param literals the text before, between and after the references, with {@code $$} unescaped
  */
-record References(List<String> literals) {
-    static References in(String text) {
+record InterpolatedText(List<String> literals) {
+    static InterpolatedText in(String text) {
         List<String> literals = new ArrayList<>();
         StringBuilder literal = new StringBuilder();
         int at = 0;
@@ -30,7 +30,7 @@ record References(List<String> literals) {
             }
         }
         literals.add(literal.toString());
-        return new References(List.copyOf(literals));
+        return new InterpolatedText(List.copyOf(literals));
     }
 
     /** The index after the brace that closes the reference at {@code start}, or -1. */

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.redaction.ConfigText;
@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
  * @param hidden as it would be reported and stored, without secrets
  * @param masks what the collectors' own masks for secrets become when the server redacts a report
  */
-record OfferedConfig(Value.Mapping tree, Value hidden, Set<String> masks) {
+public record OfferedConfig(Value.Mapping tree, Value hidden, Set<String> masks) {
     /** Empty when it does not parse. */
-    static Optional<OfferedConfig> of(String rendered, SecretRedactor redactor) {
+    public static Optional<OfferedConfig> of(String rendered, SecretRedactor redactor) {
         Set<String> masks =
-                SameScalar.MASKS.stream()
+                ScalarComparator.MASKS.stream()
                         .map(redactor::redactValue)
                         .collect(Collectors.toUnmodifiableSet());
         return ConfigText.parse(rendered)

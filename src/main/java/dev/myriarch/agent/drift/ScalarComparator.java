@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import dev.myriarch.base.GoFloat;
 import dev.myriarch.base.Value;
@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Whether two spellings of a value mean the same to a collector. Every component decodes and
- * encodes its own settings, so two texts are {@link Match#DIFFERENT} only where their meaning is
- * known: quantities, endpoints, keywords, secrets and settings that are reported verbatim.
+ * Compares an offered scalar with a reported one. Each collector component decodes and encodes its
+ * own settings, so two texts are {@link ValueMatch#DIFFERENT} only where their meaning is known:
+ * quantities, endpoints, keywords, secrets and settings that are reported verbatim.
  */
-final class SameScalar {
+final class ScalarComparator {
     private static final Pattern MARKER = Pattern.compile("\\[REDACTED(?::[0-9a-f]++)?]");
     private static final Pattern PORT = Pattern.compile(":[1-9]\\d{0,4}");
 
@@ -35,27 +35,27 @@ final class SameScalar {
     /** Searching one text in another takes quadratic time at worst. */
     private static final int MAX_SEARCHED = 4096;
 
-    private SameScalar() {}
+    private ScalarComparator() {}
 
     /**
      * @param offered as it was rendered
      * @param hidden {@code offered} without secrets
      * @param reported without secrets
      */
-    static Match compare(Value offered, Value hidden, Value reported, ConfigPath path) {
+    static ValueMatch compare(Value offered, Value hidden, Value reported, ConfigPath path) {
         String own = text(offered);
         String shown = text(hidden);
         String other = text(reported);
         if (own.equals(other) || shown.equals(other) || MASKS.contains(other)) {
-            return Match.SAME;
+            return ValueMatch.SAME;
         }
-        References references = References.in(own);
+        InterpolatedText references = InterpolatedText.in(own);
         if (!references.isEmpty()) {
             return withReferences(references, shown, other);
         }
         String literal = references.resolved("");
         if (literal.equals(other)) {
-            return Match.SAME;
+            return ValueMatch.SAME;
         }
         return MARKER.matcher(other).find() || MARKER.matcher(shown).find()
                 ? withSecrets(literal, shown, other)
@@ -75,46 +75,49 @@ final class SameScalar {
         };
     }
 
-    private static Match withReferences(References references, String shown, String other) {
+    private static ValueMatch withReferences(
+            InterpolatedText references, String shown, String other) {
         if (references.resolved("").isEmpty() || MARKER.matcher(other).matches()) {
-            return Match.SAME;
+            return ValueMatch.SAME;
         }
         if (other.length() > MAX_SEARCHED) {
-            return Match.UNSURE;
+            return ValueMatch.UNSURE;
         }
         if (references.canResolveTo(other)
-                || References.in(shown).canResolveTo(other)
-                || Quantities.hasUnitOf(references.resolved("1"), other)) {
-            return Match.SAME;
+                || InterpolatedText.in(shown).canResolveTo(other)
+                || QuantityComparator.hasUnitOf(references.resolved("1"), other)) {
+            return ValueMatch.SAME;
         }
         String end = references.literals().getLast();
         boolean otherPort =
                 PORT.matcher(end).matches()
-                        && EndpointText.parse(other)
-                                .map(EndpointText::port)
+                        && EndpointAddress.parse(other)
+                                .map(EndpointAddress::port)
                                 .filter(port -> !port.isEmpty() && !end.equals(":" + port))
                                 .isPresent();
-        return otherPort ? Match.DIFFERENT : Match.UNSURE;
+        return otherPort ? ValueMatch.DIFFERENT : ValueMatch.UNSURE;
     }
 
     /** Hashes show that two texts differ, which says nothing of a value with several spellings. */
-    private static Match withSecrets(String own, String shown, String other) {
+    private static ValueMatch withSecrets(String own, String shown, String other) {
         String masked = MARKER.matcher(shown).replaceAll("[REDACTED]");
         if (masked.equals(other)) {
-            return Match.SAME;
+            return ValueMatch.SAME;
         }
         if (masked.equals(MARKER.matcher(other).replaceAll("[REDACTED]"))) {
             // Prometheus components report the password in a URL as "xxxxx".
             boolean url = shown.matches("(?s)(?:https?|socks5h?)://.*@.*");
-            return url || Quantities.isQuantity(own) || isKeyword(own)
-                    ? Match.UNSURE
-                    : Match.DIFFERENT;
+            return url || QuantityComparator.isQuantity(own) || isKeyword(own)
+                    ? ValueMatch.UNSURE
+                    : ValueMatch.DIFFERENT;
         }
-        return areOtherEndpoints(shown, other).orElse(false) ? Match.DIFFERENT : Match.UNSURE;
+        return areOtherEndpoints(shown, other).orElse(false)
+                ? ValueMatch.DIFFERENT
+                : ValueMatch.UNSURE;
     }
 
-    private static Match literals(String own, String other, ConfigPath path) {
-        Optional<Match> quantities = Quantities.compare(own, other);
+    private static ValueMatch literals(String own, String other, ConfigPath path) {
+        Optional<ValueMatch> quantities = QuantityComparator.compare(own, other);
         if (quantities.isPresent()) {
             return quantities.get();
         }
@@ -122,24 +125,24 @@ final class SameScalar {
         String otherKeyword = keyword(other);
         if (KEYWORDS.stream()
                 .anyMatch(set -> set.contains(keyword) && set.contains(otherKeyword))) {
-            return Match.sure(keyword.equals(otherKeyword));
+            return ValueMatch.sure(keyword.equals(otherKeyword));
         }
         if (path.isComponentList()) {
-            return Match.sure(ConfigPath.id(own).equals(ConfigPath.id(other)));
+            return ValueMatch.sure(ConfigPath.id(own).equals(ConfigPath.id(other)));
         }
         if ((isWord(own) && own.equalsIgnoreCase(other)) || isSamePath(own, other)) {
-            return Match.SAME;
+            return ValueMatch.SAME;
         }
         boolean different =
                 areOtherEndpoints(own, other)
                         .orElseGet(() -> path.isVerbatim() && !resembles(own, other));
-        return different ? Match.DIFFERENT : Match.UNSURE;
+        return different ? ValueMatch.DIFFERENT : ValueMatch.UNSURE;
     }
 
     /** Empty unless both are endpoints. */
     private static Optional<Boolean> areOtherEndpoints(String own, String other) {
-        return EndpointText.parse(own)
-                .flatMap(endpoint -> EndpointText.parse(other).map(endpoint::contradicts));
+        return EndpointAddress.parse(own)
+                .flatMap(endpoint -> EndpointAddress.parse(other).map(endpoint::contradicts));
     }
 
     private static String keyword(String text) {

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * It replaces the agent's previous report, so no replica shows that one or compares it with a newer
  * offer.
  */
-final class OversizedReport {
+public final class OversizedReport {
     private static final String REASON =
             "the reported configuration is too large to store and compare: %s bytes, and"
                     + " opamp.maxEffectiveConfigBytes is %s";
@@ -20,12 +20,12 @@ final class OversizedReport {
 
     private OversizedReport() {}
 
-    static byte[] notice(long bytes, long limit) {
+    public static byte[] notice(long bytes, long limit) {
         return ("# " + REASON.formatted(bytes, limit) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Empty when {@code body} is a configuration. */
-    static Optional<String> reasonIn(String body) {
+    public static Optional<String> reasonIn(String body) {
         Matcher notice = NOTICE.matcher(body);
         return notice.matches() ? Optional.of(notice.group(1)) : Optional.empty();
     }

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.ConfigProof.Difference;
 import dev.myriarch.agent.ConfigProof.Result;
+import dev.myriarch.agent.drift.EffectiveConfigComparator;
+import dev.myriarch.agent.drift.OfferedConfig;
+import dev.myriarch.agent.drift.TestCollector;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.redaction.ConfigText;
@@ -23,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The comparison against what a real collector reports over OpAMP. */
-class RunningConfigCollectorTest {
+class EffectiveConfigCollectorTest {
     private static final SecretRedactor REDACTOR = TestRedactor.create();
 
     private static final String OFFER =
@@ -71,7 +74,7 @@ class RunningConfigCollectorTest {
 
     @BeforeAll
     static void runCollector(@TempDir Path directory) throws IOException {
-        TestCollector collector = TestCollector.in(directory, RunningConfigCollectorTest.class);
+        TestCollector collector = TestCollector.in(directory, EffectiveConfigCollectorTest.class);
         Files.writeString(directory.resolve("rack.txt"), "r7");
         run = Optional.of(collector.run(OFFER));
     }
@@ -82,7 +85,7 @@ class RunningConfigCollectorTest {
                         .read(new AgentId(UUID.randomUUID()), run.orElseThrow().report(), false)
                         .orElseThrow()
                         .tree();
-        return RunningConfig.compare(
+        return EffectiveConfigComparator.compare(
                 Fixture.NEW,
                 OfferedConfig.of(offer.replace(OPAMP_SERVER, ""), REDACTOR),
                 Fixture.OLD,

@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.base.Value;
@@ -13,26 +13,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what a collector reports with what it was offered. The report has defaults filled in,
- * references resolved, values respelt and the additions of the supervisor. So every value of the
- * offer has to be in the report; what is there besides counts only when it is a pipeline.
+ * Detects configuration drift: compares a collector's effective configuration with the offered one.
+ * The effective configuration has defaults filled in, references resolved, values normalized and
+ * the supervisor's additions. Every offered value must be in it; of the additional values, only a
+ * pipeline counts as drift.
  *
- * <p>A difference fails a rollout target, so it has to be certain: a missing component or pipeline,
- * or a value that is {@link Match#DIFFERENT}. A value that is absent or has another shape proves
- * nothing. Confined to one comparison; the entry is pure.
+ * <p>A difference fails a rollout target, so it must be certain: a missing component or pipeline,
+ * or a value that is {@link ValueMatch#DIFFERENT}. A value that is absent or has another shape is
+ * no evidence of drift. The static methods are pure; an instance is confined to one comparison.
  */
-final class RunningConfig {
-    private final ProofBuilder proof = new ProofBuilder();
+public final class EffectiveConfigComparator {
+    private final ConfigProofBuilder proof = new ConfigProofBuilder();
     private final Set<String> masks;
 
-    private RunningConfig(Set<String> masks) {
+    private EffectiveConfigComparator(Set<String> masks) {
         this.masks = masks;
     }
 
     /**
      * @param report without secrets; empty when it does not parse
      */
-    static ConfigProof compare(
+    public static ConfigProof compare(
             ConfigHash offerHash,
             Optional<OfferedConfig> offer,
             ConfigHash reportHash,
@@ -49,7 +50,7 @@ final class RunningConfig {
                     reportHash,
                     "the reported configuration is not one YAML mapping, or is too large to parse");
         }
-        RunningConfig comparison = new RunningConfig(offer.get().masks());
+        EffectiveConfigComparator comparison = new EffectiveConfigComparator(offer.get().masks());
         comparison.compare(
                 offer.get().tree(), offer.get().hidden(), reported, new ConfigPath(List.of()));
         comparison.addedPipelines(offer.get().tree(), reported);
@@ -60,11 +61,11 @@ final class RunningConfig {
         if (isNothing(offered)) {
             return;
         }
-        if (NamedValues.apply(offered, hidden, reported)) {
+        if (NameValuePairs.apply(offered, hidden, reported)) {
             namedValues(
-                    NamedValues.of(offered),
-                    NamedValues.of(hidden),
-                    NamedValues.of(reported),
+                    NameValuePairs.of(offered),
+                    NameValuePairs.of(hidden),
+                    NameValuePairs.of(reported),
                     path);
             return;
         }
@@ -139,8 +140,8 @@ final class RunningConfig {
                     && path.isHeaders()
                     && !isDefault(value)
                     && !name.contains("$")
-                    && !SameScalar.text(value).contains("${")) {
-                proof.note(Match.DIFFERENT, path.with(name), SameScalar.text(shown), "");
+                    && !ScalarComparator.text(value).contains("${")) {
+                proof.note(ValueMatch.DIFFERENT, path.with(name), ScalarComparator.text(shown), "");
             } else {
                 child(value, shown, other, path.with(name));
             }
@@ -154,14 +155,17 @@ final class RunningConfig {
             compare(offered, hidden, Value.emptyMapping(), path);
         } else if (path.isComponent() || path.isPipeline()) {
             proof.note(
-                    Match.DIFFERENT, path, isNothing(offered) ? "{}" : SameScalar.text(hidden), "");
+                    ValueMatch.DIFFERENT,
+                    path,
+                    isNothing(offered) ? "{}" : ScalarComparator.text(hidden),
+                    "");
         } else if (!isNothing(offered)) {
             absent(offered, path);
         }
     }
 
     private void scalar(Value offered, Value hidden, Value reported, ConfigPath path) {
-        boolean expanded = SameScalar.text(offered).startsWith("${");
+        boolean expanded = ScalarComparator.text(offered).startsWith("${");
         if (reported instanceof Value.Mapping || reported instanceof Value.Sequence) {
             // A reference may stand for a whole tree, and a short form for a long one.
             if (!expanded) {
@@ -169,9 +173,9 @@ final class RunningConfig {
             }
         } else if (reported instanceof Value.Null && !expanded) {
             absent(offered, path);
-        } else if (!masks.contains(SameScalar.text(reported))) {
-            Match match = SameScalar.compare(offered, hidden, reported, path);
-            proof.note(match, path, SameScalar.text(hidden), SameScalar.text(reported));
+        } else if (!masks.contains(ScalarComparator.text(reported))) {
+            ValueMatch match = ScalarComparator.compare(offered, hidden, reported, path);
+            proof.note(match, path, ScalarComparator.text(hidden), ScalarComparator.text(reported));
         }
     }
 
@@ -179,7 +183,7 @@ final class RunningConfig {
     private void list(
             List<Value> offered, List<Value> hidden, List<Value> reported, ConfigPath path) {
         if (isNames(offered) && isNames(reported)) {
-            names(ScalarLists.pair(offered, hidden, reported, path), hidden, reported, path);
+            names(ScalarListMatcher.pair(offered, hidden, reported, path), hidden, reported, path);
             return;
         }
         int before = proof.differenceCount();
@@ -201,16 +205,16 @@ final class RunningConfig {
     }
 
     private void names(
-            ScalarLists.Pairing pairing,
+            ScalarListMatcher.Pairing pairing,
             List<Value> hidden,
             List<Value> reported,
             ConfigPath path) {
         String all = join(reported);
         pairing.unpaired()
                 .forEach((index, match) ->
-                        proof.note(match, path, SameScalar.text(hidden.get(index)), all));
+                        proof.note(match, path, ScalarComparator.text(hidden.get(index)), all));
         if (!pairing.ordered() && path.isOrdered()) {
-            proof.note(Match.DIFFERENT, path, join(hidden), all);
+            proof.note(ValueMatch.DIFFERENT, path, join(hidden), all);
         }
     }
 
@@ -220,7 +224,7 @@ final class RunningConfig {
     }
 
     private static String join(List<Value> names) {
-        return String.join(", ", names.stream().map(SameScalar::text).toList());
+        return String.join(", ", names.stream().map(ScalarComparator::text).toList());
     }
 
     private void addedPipelines(Value.Mapping offered, Value.Mapping reported) {
@@ -230,7 +234,7 @@ final class RunningConfig {
         if (service instanceof Value.Text
                 || pipelines instanceof Value.Text
                 || Stream.of(offered, service, pipelines)
-                        .flatMap(RunningConfig::keys)
+                        .flatMap(EffectiveConfigComparator::keys)
                         .anyMatch(key -> key.contains("::"))) {
             return;
         }
@@ -239,7 +243,7 @@ final class RunningConfig {
                 .filter(name -> !wanted.contains(ConfigPath.id(name)))
                 .forEach(name ->
                         proof.note(
-                                Match.DIFFERENT,
+                                ValueMatch.DIFFERENT,
                                 new ConfigPath(List.of("service", "pipelines", name)),
                                 "",
                                 "{…}"));
@@ -277,7 +281,7 @@ final class RunningConfig {
             case Value.Decimal(double number) -> number == 0;
             case Value.Sequence(List<Value> elements) -> elements.isEmpty();
             case Value.Mapping(Map<String, Value> entries) ->
-                    entries.values().stream().allMatch(RunningConfig::isDefault);
+                    entries.values().stream().allMatch(EffectiveConfigComparator::isDefault);
         };
     }
 }

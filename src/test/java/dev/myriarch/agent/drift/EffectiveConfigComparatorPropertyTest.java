@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,14 +14,15 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Random values, with a fixed seed, in the spellings of an author and of a collector. */
-class RunningConfigPropertyTest {
+class EffectiveConfigComparatorPropertyTest {
     private static final int RUNS = 500;
 
     private final Random random = new Random(55);
 
     private static ConfigProof compare(String offered, String reported) {
         String config = "exporters: {e: {%s}}\n";
-        return RunningConfigTest.compare(config.formatted(offered), config.formatted(reported));
+        return EffectiveConfigComparatorTest.compare(
+                config.formatted(offered), config.formatted(reported));
     }
 
     private static void expect(Result result, String offered, Object reported) {

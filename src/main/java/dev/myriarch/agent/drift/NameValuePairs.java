@@ -1,4 +1,4 @@
-package dev.myriarch.opamp;
+package dev.myriarch.agent.drift;
 
 import dev.myriarch.base.Value;
 import java.util.LinkedHashMap;
@@ -10,10 +10,10 @@ import java.util.Set;
  * Settings such as {@code headers}, which collectors accept as a map or as a list of {@code {name,
  * value}}, and report in either form and in their own order.
  */
-final class NamedValues {
+final class NameValuePairs {
     private static final Set<String> FIELDS = Set.of("name", "value", "type");
 
-    private NamedValues() {}
+    private NameValuePairs() {}
 
     /** Whether all are in one of the two forms, and not all of them maps. */
     static boolean apply(Value offered, Value hidden, Value reported) {
@@ -30,7 +30,7 @@ final class NamedValues {
         }
         Map<String, Value> named = new LinkedHashMap<>();
         for (Value pair : value.elementsOrEmpty()) {
-            named.put(SameScalar.text(pair.at("name")), pair.at("value"));
+            named.put(ScalarComparator.text(pair.at("name")), pair.at("value"));
         }
         return named;
     }
@@ -39,7 +39,7 @@ final class NamedValues {
         return value instanceof Value.Mapping
                 || (value instanceof Value.Sequence(List<Value> pairs)
                         && !pairs.isEmpty()
-                        && pairs.stream().allMatch(NamedValues::isPair)
+                        && pairs.stream().allMatch(NameValuePairs::isPair)
                         && of(value).size() == pairs.size());
     }
 
