@@ -303,7 +303,7 @@
             </goals>
             <configuration>
               <skip>${skipUi}</skip>
-              <executable>${project.basedir}/scripts/build-web</executable>
+              <executable>${project.basedir}/scripts/tools/build-web</executable>
             </configuration>
           </execution>
           <execution>

@@ -3,7 +3,7 @@
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 fail() {
-  echo "$(basename "$0"): $1" >&2
+  echo "${0##*scripts/}: $1" >&2
   exit 1
 }
 

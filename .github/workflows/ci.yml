@@ -20,7 +20,7 @@ jobs:
       matrix:
         script: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["check", "check-upgrade"]' || '["check-reproducible", "faults"]') }}
+          && '["check", "checks/upgrade"]' || '["checks/reproducible", "checks/faults"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -43,6 +43,6 @@ jobs:
       - if: always() # a scenario that passed on its rerun has its failure in the reports
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
-          name: reports-of-${{ matrix.script }}
+          name: reports-of-job-${{ strategy.job-index }}
           path: target/surefire-reports
           if-no-files-found: ignore

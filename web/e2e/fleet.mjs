@@ -1,5 +1,5 @@
 // The UI with a fleet of realistic size: a rollout, what the overview costs, an export, and an outage.
-// Unlike the other walks it runs the server itself, because it has to stop it. See scripts/check-pages.
+// Unlike the other walks it runs the server itself, because it has to stop it. See scripts/checks/pages.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-// Called by ../../scripts/build-web. Installs the packages when the lock file changed, and builds
+// Called by ../../scripts/tools/build-web. Installs the packages when the lock file changed, and builds
 // when a source changed; otherwise does nothing, without a network.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

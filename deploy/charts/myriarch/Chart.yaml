@@ -2,7 +2,7 @@ apiVersion: v2
 name: myriarch
 description: The control plane for fleets of OpenTelemetry Collectors
 type: application
-# Both are those of the release; scripts/check-charts compares them with the project.
+# Both are those of the release; scripts/checks/charts compares them with the project.
 version: 0.1.0-SNAPSHOT
 appVersion: 0.1.0-SNAPSHOT
 # The pause before the stop (preStop.sleep) came with 1.30.

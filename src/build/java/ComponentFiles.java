@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Writes the component descriptions of the server from those that scripts/component-fields prints:
- * {@code ComponentFiles FOLDER DESCRIPTION...}. One component a line, so that the difference
- * between two releases can be read. Defaults and stability levels are left out.
+ * Writes the component descriptions of the server from those that scripts/tools/component-fields
+ * prints: {@code ComponentFiles FOLDER DESCRIPTION...}. One component a line, so that the
+ * difference between two releases can be read. Defaults and stability levels are left out.
  */
 public final class ComponentFiles {
     private ComponentFiles() {}

@@ -52,7 +52,7 @@ public final class Notices {
         String text = notices.render();
         Path file = notices.root.resolve("THIRD_PARTY_NOTICES");
         if (check && (!Files.exists(file) || !Files.readString(file).equals(text))) {
-            notices.problems.add("THIRD_PARTY_NOTICES is not current: run scripts/notices");
+            notices.problems.add("THIRD_PARTY_NOTICES is not current: run scripts/tools/notices");
         }
         if (!notices.problems.isEmpty()) {
             notices.problems.forEach(System.err::println);

@@ -1,4 +1,4 @@
-/* Stands in for a collector in scripts/check-windows. With DIES it ends a second after its start. */
+/* Stands in for a collector in scripts/checks/windows. With DIES it ends a second after its start. */
 #include <stdio.h>
 #include <string.h>
 #include <windows.h>

@@ -1,5 +1,5 @@
 /*
- * Stands in for the supervisor in scripts/check-windows: a service that runs the program in its
+ * Stands in for the supervisor in scripts/checks/windows: a service that runs the program in its
  * argument, and ends when that does. When it is stopped it leaves the program running, so that the
  * updater has to replace a file that is in use. The next start ends what was left.
  */

@@ -15,7 +15,7 @@ prepare_kubernetes() {
     images import "$packages/${name}_${version}_linux_$machine.oci.tar"
     images tag {localhost,registry.example.com}/"$name:$version"
   done
-  # The programs of scripts/peers, under the chart's default tags.
+  # The programs of scripts/tools/peers, under the chart's default tags.
   supervisor_image "$upstream-opampsupervisor:0.161.0" | images import -
   collector_image "$upstream-contrib:0.161.0" | images import -
   [ -z "${MYRIARCH_TEST_CRDS:-}" ] || kubectl create -f "$MYRIARCH_TEST_CRDS"

@@ -1,4 +1,4 @@
-# What all parts of scripts/check-delivery say and ask.
+# What all parts of scripts/checks/delivery say and ask.
 
 # Says what was checked; the check before it has to have failed the script otherwise.
 ok() { echo "ok - $1 ($SECONDS s)"; }

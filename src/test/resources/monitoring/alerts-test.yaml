@@ -1,4 +1,4 @@
-# Run by scripts/check-charts with promtool.
+# Run by scripts/checks/charts with promtool.
 rule_files: [../../../../deploy/charts/myriarch/files/alerts.yaml]
 evaluation_interval: 1m
 tests:

@@ -52,7 +52,7 @@ function ByHand({ bundles }: { bundles: InstallBundles }) {
         ) : (
           <>
             The <code>--install-bundle-dir</code> directory is empty. Build an installer with{' '}
-            <code>scripts/package-updater</code>.
+            <code>scripts/package/updater</code>.
           </>
         )}
       </EmptyState>

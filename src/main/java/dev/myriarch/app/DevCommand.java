@@ -75,7 +75,7 @@ final class DevCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description =
                     "Serves new hosts the installers in this folder, built by"
-                            + " scripts/package-updater.")
+                            + " scripts/package/updater.")
     private @Nullable Path installers;
 
     @Option(

@@ -119,8 +119,8 @@ public final class InstallCommands {
                 ErrorCode.PRECONDITION_FAILED,
                 reason,
                 reason.equals(Bundles.LOCAL_BUILD)
-                        ? "this server was built from source and has no installer of a release; make one with scripts/package-updater and start myriarchd dev with --install-bundle-dir, or install by hand"
-                        : "the folder of --install-bundle-dir has no installer for this platform; make one with scripts/package-updater");
+                        ? "this server was built from source and has no installer of a release; make one with scripts/package/updater and start myriarchd dev with --install-bundle-dir, or install by hand"
+                        : "the folder of --install-bundle-dir has no installer for this platform; make one with scripts/package/updater");
     }
 
     private Command command(Bundle bundle, CommandRequest request) {

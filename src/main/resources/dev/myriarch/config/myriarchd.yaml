@@ -230,4 +230,4 @@ dev:
   dataDir: ""                       # myriarchd dev: database and credentials; empty: the state folder of the user
   postgresPort: 0                   # myriarchd dev: port of its database; 0: any free one
   seedEnrollmentToken: ""           # myriarchd dev: an enrollment token to create; empty: a generated one
-  installBundleDir: ""              # myriarchd dev: folder with installers for new hosts, as scripts/package-updater makes them
+  installBundleDir: ""              # myriarchd dev: folder with installers for new hosts, as scripts/package/updater makes them

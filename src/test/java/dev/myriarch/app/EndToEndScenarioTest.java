@@ -42,7 +42,7 @@ class EndToEndScenarioTest {
         Skip.unless(
                 built.isPresent(),
                 EndToEndScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/peers builds"
+                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/tools/peers builds"
                         + " it (needs a Go toolchain)");
         peers = built.orElseThrow();
         repository = Optional.of(QuickstartCopy.in(folder.resolve("repository")));

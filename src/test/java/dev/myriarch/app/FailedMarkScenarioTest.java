@@ -83,7 +83,7 @@ final class FailedMarkScenarioTest {
         Skip.unless(
                 Supervisor.folder().isPresent(),
                 FailedMarkScenarioTest.class,
-                "the real supervisor is not built; run scripts/peers");
+                "the real supervisor is not built; run scripts/tools/peers");
         Path git = Files.createDirectories(directory.resolve("git"));
         Files.writeString(git.resolve("good.yaml"), FLEET.formatted("good", ""));
         Files.writeString(git.resolve("changed.yaml"), FLEET.formatted("changed", ""));

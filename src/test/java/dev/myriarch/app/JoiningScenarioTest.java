@@ -29,7 +29,7 @@ class JoiningScenarioTest {
         Skip.unless(
                 peers.isPresent(),
                 JoiningScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no directory with the real supervisor; scripts/peers builds it");
+                "MYRIARCH_TEST_PEERS names no directory with the real supervisor; scripts/tools/peers builds it");
         Path repository = Files.createDirectories(folder.resolve("repository"));
         Files.writeString(
                 repository.resolve("default.yaml"),

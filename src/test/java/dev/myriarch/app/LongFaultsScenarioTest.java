@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults that take their time: {@code scripts/faults} runs them. */
+/** Faults that take their time: {@code scripts/checks/faults} runs them. */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class LongFaultsScenarioTest {
     @TempDir private Path folder;
@@ -42,7 +42,7 @@ class LongFaultsScenarioTest {
         Skip.unless(
                 System.getenv().containsKey("MYRIARCH_TEST_FAULTS"),
                 LongFaultsScenarioTest.class,
-                "long faults are run by scripts/faults");
+                "long faults are run by scripts/checks/faults");
     }
 
     /** The fault itself takes so long; nothing is expected to be done by then. */

@@ -219,7 +219,7 @@ class ReverseProxyScenarioTest {
         Skip.unless(
                 peers.isPresent(),
                 ReverseProxyScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/peers builds"
+                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/tools/peers builds"
                         + " it (needs a Go toolchain)");
         ReverseProxy proxy = proxy(kind);
         Path work = Files.createTempDirectory(folder, "supervisor");

@@ -149,7 +149,7 @@ class RolloutFaultsScenarioTest {
         Skip.unless(
                 System.getenv().containsKey("MYRIARCH_TEST_FAULTS"),
                 RolloutFaultsScenarioTest.class,
-                "long faults are run by scripts/faults");
+                "long faults are run by scripts/checks/faults");
     }
 
     /** Ends a replica and starts another one; its agents find the one that is left. */

@@ -70,7 +70,7 @@ class RolloutScenarioTest {
         Skip.unless(
                 built.isPresent(),
                 RolloutScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/peers builds"
+                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/tools/peers builds"
                         + " it (needs a Go toolchain)");
         Path repository = Files.createDirectories(folder.resolve("repository"));
         Files.writeString(repository.resolve("default.yaml"), POLICY);

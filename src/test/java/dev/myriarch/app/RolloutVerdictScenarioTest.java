@@ -32,7 +32,7 @@ class RolloutVerdictScenarioTest {
         Skip.unless(
                 peers.isPresent(),
                 RolloutVerdictScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/peers builds"
+                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/tools/peers builds"
                         + " it (needs a Go toolchain)");
         Path repository = Files.createDirectories(folder.resolve("repository"));
         Files.writeString(

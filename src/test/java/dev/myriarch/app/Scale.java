@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command behind {@code scripts/scale}. */
+/** The command behind {@code scripts/bench/scale}. */
 @Command(
         name = "scale",
         description = {

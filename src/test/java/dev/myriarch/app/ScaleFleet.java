@@ -31,7 +31,7 @@ final class ScaleFleet implements AutoCloseable {
     private static final String VERSION = "0.162.0";
     private static final String PLATFORM = "linux/amd64";
 
-    /** As in scripts/package-server. */
+    /** As in scripts/package/server. */
     private static final List<String> SHIPPED =
             List.of(
                     "-XX:+UseG1GC",

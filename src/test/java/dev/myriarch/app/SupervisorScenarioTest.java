@@ -48,7 +48,7 @@ class SupervisorScenarioTest {
         Skip.unless(
                 built.isPresent(),
                 SupervisorScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/peers builds"
+                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/tools/peers builds"
                         + " it (needs a Go toolchain)");
         peers = built.orElseThrow();
         server =

@@ -46,7 +46,7 @@ final class TelemetryScenarioTest {
         Skip.unless(
                 peers.isPresent(),
                 getClass(),
-                "no real collector; build one with scripts/peers and name it in MYRIARCH_TEST_PEERS");
+                "no real collector; build one with scripts/tools/peers and name it in MYRIARCH_TEST_PEERS");
         int port = freePort();
         List<String> command =
                 List.of(

@@ -58,7 +58,7 @@ class UpgradeScenarioTest {
         Skip.unless(
                 !PREVIOUS.isEmpty(),
                 getClass(),
-                "scripts/check-upgrade builds the release before and runs it");
+                "scripts/checks/upgrade builds the release before and runs it");
         database = opened(TestDatabase.createEmpty());
         cluster = opened(new ClusterUnderTest(folder, database.url(), "10s"));
         cluster.policy(

@@ -48,7 +48,7 @@ class WebhookExecutorScenarioTest {
         Skip.unless(
                 Files.isExecutable(peers.resolve(Supervisor.NEXT_COLLECTOR)),
                 WebhookExecutorScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no folder with collectors in two versions; scripts/peers"
+                "MYRIARCH_TEST_PEERS names no folder with collectors in two versions; scripts/tools/peers"
                         + " builds them (needs a Go toolchain)");
         Skip.unless(
                 Files.isExecutable(Path.of("/usr/bin/python3")),

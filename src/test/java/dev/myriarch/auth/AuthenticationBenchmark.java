@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/** Measures who asks, where that is known already; {@code scripts/bench-auth} runs it. */
+/** Measures who asks, where that is known already; {@code scripts/bench/auth} runs it. */
 final class AuthenticationBenchmark {
     private static final int ROUNDS = 41;
     private static final int CALLS = 50_000;

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 
 /**
- * A server that scripts/bench-http measures, in a process of its own: answers a small GET, and ours
+ * A server that scripts/bench/http measures, in a process of its own: answers a small GET, and ours
  * also takes WebSockets. Prints its port, then answers each line that it reads with its {@link
  * Memory}; ends with its input.
  */

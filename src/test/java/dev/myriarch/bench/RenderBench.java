@@ -28,7 +28,7 @@ import java.util.Set;
 /**
  * Renders the quickstart for many agents and prints, as one line of JSON, the renders per CPU
  * second of the whole process after a warm-up, and a hash over all configurations. Its counterpart
- * in Go, scripts/render-bench, has the same agents and so the same hash. See
+ * in Go, scripts/bench/render-bench, has the same agents and so the same hash. See
  * docs/develop/benchmarks.md.
  */
 public final class RenderBench {

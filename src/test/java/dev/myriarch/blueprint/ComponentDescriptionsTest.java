@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The descriptions of components are made by a program; both must be of one state. */
 final class ComponentDescriptionsTest {
-    private static final Path GENERATOR = Path.of("scripts/component-fields");
+    private static final Path GENERATOR = Path.of("scripts/tools/component-fields");
     private static final Path DESCRIPTIONS =
             Path.of("src/main/resources/dev/myriarch/blueprint/components");
 
@@ -26,7 +26,7 @@ final class ComponentDescriptionsTest {
         for (String version : versions) {
             String text = Files.readString(DESCRIPTIONS.resolve(version + ".json"));
             assertThat(JsonObject.readStored(text, version).text("generator"))
-                    .as("stale: run scripts/describe-components " + version)
+                    .as("stale: run scripts/tools/describe-components " + version)
                     .isEqualTo(stamp());
         }
     }
@@ -36,12 +36,13 @@ final class ComponentDescriptionsTest {
         String state =
                 Sha256.hex(
                         Files.readString(GENERATOR.resolve("fields.go"))
-                                + Files.readString(Path.of("scripts/operator-fields/main.go")));
+                                + Files.readString(
+                                        Path.of("scripts/tools/operator-fields/main.go")));
         for (String version : Files.readAllLines(DESCRIPTIONS.resolve("index.txt"))) {
             if (Files.readString(DESCRIPTIONS.resolve(version + ".json"))
                     .contains("\"operators\":")) {
                 assertThat(DESCRIPTIONS.resolve("operators", version + ".json"))
-                        .as("stale: run scripts/describe-operators " + version)
+                        .as("stale: run scripts/tools/describe-operators " + version)
                         .content()
                         .contains(state);
             }

@@ -98,7 +98,7 @@ class GithubDescriptionTest {
         Skip.unless(
                 !file.isEmpty(),
                 GithubDescriptionTest.class,
-                "needs GitHub's description of its API; scripts/check-merge-requests fetches it");
+                "needs GitHub's description of its API; scripts/checks/merge-requests fetches it");
         PublishedApi api =
                 new PublishedApi(Json.read(Files.readAllBytes(Path.of(file))), FakeForge.GITHUB);
         Caller checked =

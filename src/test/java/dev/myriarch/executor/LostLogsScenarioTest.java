@@ -58,7 +58,8 @@ final class LostLogsScenarioTest {
     void halfOfTheLogsStopTheCanaryWhileEveryHealthFlagIsGreen() throws IOException {
         Path program = Skip.unlessInstalled("prometheus", getClass());
         Optional<Path> peers = Supervisor.folder();
-        Skip.unless(peers.isPresent(), getClass(), "no real collector; scripts/peers builds one");
+        Skip.unless(
+                peers.isPresent(), getClass(), "no real collector; scripts/tools/peers builds one");
         Path collector = peers.orElseThrow().resolve(Supervisor.COLLECTOR);
         try (client;
                 sender;

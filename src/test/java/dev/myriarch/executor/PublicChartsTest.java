@@ -33,7 +33,7 @@ class PublicChartsTest {
         Skip.unless(
                 !folder.isEmpty(),
                 PublicChartsTest.class,
-                "needs charts; scripts/check-merge-requests fetches some");
+                "needs charts; scripts/checks/merge-requests fetches some");
         long all = 0;
         int charts = 0;
         try (Stream<Path> files = Files.walk(Path.of(folder))) {

@@ -155,7 +155,7 @@ final class DocumentedConfigurationsCheck {
         }
     }
 
-    /** Go has kept the modules since scripts/peers built the collector. */
+    /** Go has kept the modules since scripts/tools/peers built the collector. */
     private List<Path> pages() throws IOException {
         Path modules = Path.of(output("go", "env", "GOMODCACHE").getFirst());
         List<Path> pages = new ArrayList<>();

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs in scripts/check-hosts: installs a real collector on a new Debian with systemd, next to a
+ * Runs in scripts/checks/hosts: installs a real collector on a new Debian with systemd, next to a
  * real server, updates it and takes it off again. Arguments: the folder of the machine, a work
  * folder that the machine sees too, and the one with the real agents. The work folder has the
  * archive of the installers in {@code archives}, and what is in it in {@code bundle}.

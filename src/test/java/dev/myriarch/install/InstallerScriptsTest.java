@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * What both installers and their page say alike, and the order of the steps on Windows, where no
- * test of ours runs. {@code scripts/check-installers} looks at the syntax.
+ * test of ours runs. {@code scripts/checks/installers} looks at the syntax.
  */
 class InstallerScriptsTest {
     private final String linux = read("deploy/scripts/linux/common.sh");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What the installer of Linux hosts does to services and accounts. systemctl and the like are
- * stand-ins here, as nothing may happen to those of this machine; scripts/check-hosts has the real
+ * stand-ins here, as nothing may happen to those of this machine; scripts/checks/hosts has the real
  * ones.
  */
 class LinuxServicesTest {

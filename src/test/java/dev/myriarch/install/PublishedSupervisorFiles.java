@@ -32,7 +32,7 @@ final class PublishedSupervisorFiles {
         return page.substring(start, page.indexOf("```", start));
     }
 
-    /** Renders the gateway example with the Helm that scripts/check-charts uses. */
+    /** Renders the gateway example with the Helm that scripts/checks/charts uses. */
     static String ofChart(String version) {
         String script =
                 """

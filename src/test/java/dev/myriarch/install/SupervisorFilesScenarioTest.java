@@ -41,7 +41,7 @@ class SupervisorFilesScenarioTest {
         Skip.unless(
                 Supervisor.folder().isPresent(),
                 getClass(),
-                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/peers builds"
+                "MYRIARCH_TEST_PEERS names no folder with the real supervisor; scripts/tools/peers builds"
                         + " it (needs a Go toolchain)");
         peers = Supervisor.folder().orElseThrow();
     }

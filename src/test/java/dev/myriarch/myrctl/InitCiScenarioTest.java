@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The CI files of {@code init}: their commands are taken out and run as the CI systems run them,
- * with an archive of the form that scripts/package-myrctl makes.
+ * with an archive of the form that scripts/package/myrctl makes.
  */
 final class InitCiScenarioTest {
     @TempDir private Path folder;
@@ -115,10 +115,10 @@ final class InitCiScenarioTest {
             assertThat(run.exitCode()).isEqualTo(1);
             assertThat(run.output())
                     .contains("set MYRCTL_URL and MYRCTL_SHA256 in ")
-                    .contains("scripts/package-myrctl")
+                    .contains("scripts/package/myrctl")
                     .doesNotContain("valid");
         }
-        assertThat(Path.of("scripts/package-myrctl")).isExecutable();
+        assertThat(Path.of("scripts/package/myrctl")).isExecutable();
     }
 
     @Test

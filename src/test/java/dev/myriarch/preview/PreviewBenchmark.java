@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/** The command behind {@code scripts/bench-plan}. */
+/** The command behind {@code scripts/bench/plan}. */
 final class PreviewBenchmark {
     private static final int RUNS = 5;
 

@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Records the snapshot and the stored data of a release; {@code scripts/record-release} runs it.
+ * Records the snapshot and the stored data of a release; {@code scripts/tools/record-release} runs
+ * it.
  */
 record ReleaseRecorder(Release release, Build build, Path work) {
     /** Arguments: the commit, its jar, and an empty working directory. */

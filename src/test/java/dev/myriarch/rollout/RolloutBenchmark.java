@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The command behind {@code scripts/bench-rollouts}. */
+/** The command behind {@code scripts/bench/rollouts}. */
 final class RolloutBenchmark {
     private static final int RUNS = 4;
 

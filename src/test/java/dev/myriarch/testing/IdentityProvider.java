@@ -64,7 +64,7 @@ public final class IdentityProvider implements AutoCloseable {
         next.awaitLine("issuer: ", SOON);
     }
 
-    /** Whether it is the one of the script, and not that of {@code scripts/keycloak}. */
+    /** Whether it is the one of the script, and not that of {@code scripts/tools/keycloak}. */
     public boolean isOwn() {
         return process.isPresent();
     }

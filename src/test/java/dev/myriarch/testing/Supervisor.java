@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The real OpAMP supervisor with a real collector, started with the supervisor file that the Linux
- * installer renders. scripts/peers builds both into the directory in MYRIARCH_TEST_PEERS.
+ * installer renders. scripts/tools/peers builds both into the directory in MYRIARCH_TEST_PEERS.
  */
 public final class Supervisor implements AutoCloseable {
     /** File name of the supervisor in {@link #folder}. */
@@ -52,7 +52,7 @@ public final class Supervisor implements AutoCloseable {
                 .filter(folder -> Files.isExecutable(folder.resolve(COLLECTOR)));
     }
 
-    /** A supervisor and a collector that scripts/peers builds. */
+    /** A supervisor and a collector that scripts/tools/peers builds. */
     public record Versions(String supervisor, String collector) {
         public static final Versions CURRENT = new Versions("0.164.1", "0.164.0");
         public static final Versions OLDEST = new Versions("0.149.0", "0.149.0");

@@ -53,7 +53,7 @@ class InstallationScenarioTest {
                 Files.isExecutable(peers.resolve(Supervisor.NEXT_COLLECTOR))
                         && System.getProperty("os.arch").equals("amd64"),
                 InstallationScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no folder with collectors in two versions; scripts/peers"
+                "MYRIARCH_TEST_PEERS names no folder with collectors in two versions; scripts/tools/peers"
                         + " builds them (needs a Go toolchain)");
         SignedReleases releases = new SignedReleases(folder.resolve("mirror"), signer);
         releases.publish("0.164.1", peers.resolve(Supervisor.NEXT_COLLECTOR));

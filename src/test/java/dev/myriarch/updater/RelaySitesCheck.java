@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * Brings a version to hosts of three sites, each in a network of its own with a narrow line to the
  * server, and counts the bytes on the lines. The relay of the first site works, that of the second
- * lies, that of the third dies while hosts load from it. {@code scripts/check-relays} makes the
+ * lies, that of the third dies while hosts load from it. {@code scripts/checks/relays} makes the
  * networks.
  */
 final class RelaySitesCheck {

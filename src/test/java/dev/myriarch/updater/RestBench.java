@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs in scripts/bench-updater. Arguments: a folder with the unpacked archive, the minutes of
+ * Runs in scripts/bench/updater. Arguments: a folder with the unpacked archive, the minutes of
  * rest, and the seconds between two heartbeats.
  */
 final class RestBench {

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Runs in scripts/check-windows. Arguments: the folder with Wine's disk and the stand-ins, then the
- * words that start the updater.
+ * Runs in scripts/checks/windows. Arguments: the folder with Wine's disk and the stand-ins, then
+ * the words that start the updater.
  */
 final class WindowsCheck {
     private static final Duration LONG = Duration.ofMinutes(3);

@@ -10,7 +10,7 @@ myrctl:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   variables:
-    # Where the archive of myrctl is, and its SHA-256. "scripts/package-myrctl" in a checkout of
+    # Where the archive of myrctl is, and its SHA-256. "scripts/package/myrctl" in a checkout of
     # myriarch makes it and prints the sum; put it where the runners can fetch it. Variables of the
     # project or group with these names win.
     MYRCTL_URL: ""
@@ -19,7 +19,7 @@ myrctl:
   before_script:
     - |
       if [ -z "$MYRCTL_URL" ] || [ -z "$MYRCTL_SHA256" ]; then
-        echo "set MYRCTL_URL and MYRCTL_SHA256 in .gitlab-ci.yml or in the variables of the project: the archive that scripts/package-myrctl of myriarch makes, and its SHA-256"
+        echo "set MYRCTL_URL and MYRCTL_SHA256 in .gitlab-ci.yml or in the variables of the project: the archive that scripts/package/myrctl of myriarch makes, and its SHA-256"
         exit 1
       fi
     - myrctl_home=$(mktemp -d)

@@ -32,7 +32,8 @@ public record TestCollector(Path binary, Path directory) {
                 Supervisor.folder()
                         .map(peers -> peers.resolve("otelcol-0.164.0"))
                         .filter(Files::isExecutable);
-        Skip.unless(binary.isPresent(), test, "run scripts/peers and set MYRIARCH_TEST_PEERS");
+        Skip.unless(
+                binary.isPresent(), test, "run scripts/tools/peers and set MYRIARCH_TEST_PEERS");
         return new TestCollector(binary.orElseThrow(), directory);
     }
 

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Measures listings at the database; {@code scripts/bench-listing} runs it. */
+/** Measures listings at the database; {@code scripts/bench/listing} runs it. */
 final class ListingBenchmark {
     private static final int RUNS = 11;
 

@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Measures how many changes can be recorded in a second; {@code scripts/bench-audit} runs it. */
+/** Measures how many changes can be recorded in a second; {@code scripts/bench/audit} runs it. */
 final class AuditBenchmark {
     private static final int PEOPLE = 8;
 

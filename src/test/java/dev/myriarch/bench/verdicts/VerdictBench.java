@@ -61,7 +61,8 @@ public final class VerdictBench {
         Path peers =
                 Supervisor.folder()
                         .orElseThrow(() ->
-                                new IOException("run scripts/peers and set MYRIARCH_TEST_PEERS"));
+                                new IOException(
+                                        "run scripts/tools/peers and set MYRIARCH_TEST_PEERS"));
         Path repository = Files.createDirectories(directory.resolve("repository"));
         Files.writeString(repository.resolve("base.yaml"), CaseFleet.BASE);
         try (Traffic traffic = new Traffic();

@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** The command behind {@code scripts/bench-releases}. */
+/** The command behind {@code scripts/bench/releases}. */
 final class ReleaseBenchmark {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final int FILES = 120;

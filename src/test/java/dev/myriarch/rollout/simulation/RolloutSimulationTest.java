@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Three hundred runs; {@code scripts/simulate} does more. */
+/** Three hundred runs; {@code scripts/checks/simulate} does more. */
 class RolloutSimulationTest {
     private static final int RUNS = 300;
     private static final int RUNS_FOR_A_MISTAKE = 1000;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The command behind {@code scripts/simulate}. */
+/** The command behind {@code scripts/checks/simulate}. */
 final class Simulate {
     private static final int MOST_FAILURES = 5;
 
@@ -61,7 +61,7 @@ final class Simulate {
             if (result.broken().isPresent()) {
                 int troubles = Simulation.shortest(seed, mind);
                 failures.add(
-                        "%s%n  after %d steps; repeat it with: scripts/simulate --seed %d --troubles %d"
+                        "%s%n  after %d steps; repeat it with: scripts/checks/simulate --seed %d --troubles %d"
                                 .formatted(
                                         Simulation.run(seed, troubles, mind, false)
                                                 .broken()

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs in the machine of scripts/check-updater, where systemd runs a real supervisor with a real
+ * Runs in the machine of scripts/checks/updater, where systemd runs a real supervisor with a real
  * collector, and installs packages of all kinds. Arguments: the settings, and the folder with the
  * packages.
  */

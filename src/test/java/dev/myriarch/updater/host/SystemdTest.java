@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What systemd says is played by a script; scripts/check-updater has a real one. */
+/** What systemd says is played by a script; scripts/checks/updater has a real one. */
 class SystemdTest {
     @TempDir private Path folder;
 

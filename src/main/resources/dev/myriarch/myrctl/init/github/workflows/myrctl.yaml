@@ -9,7 +9,7 @@ on:
 permissions:
   contents: read
 env:
-  # Where the archive of myrctl is, and its SHA-256. "scripts/package-myrctl" in a checkout of
+  # Where the archive of myrctl is, and its SHA-256. "scripts/package/myrctl" in a checkout of
   # myriarch makes it and prints the sum; put it where the runners can fetch it. Both stand here and
   # not in variables of the repository, so that a review sees them and forks have them.
   MYRCTL_URL: ""
@@ -30,7 +30,7 @@ jobs:
       - name: Get myrctl
         run: |
           if [ -z "$MYRCTL_URL" ] || [ -z "$MYRCTL_SHA256" ]; then
-            echo "::error title=myrctl::set MYRCTL_URL and MYRCTL_SHA256 in .github/workflows/myrctl.yaml: the archive that scripts/package-myrctl of myriarch makes, and its SHA-256"
+            echo "::error title=myrctl::set MYRCTL_URL and MYRCTL_SHA256 in .github/workflows/myrctl.yaml: the archive that scripts/package/myrctl of myriarch makes, and its SHA-256"
             exit 1
           fi
           curl -fsSL --retry 3 -o "$RUNNER_TEMP/myrctl.tar.gz" "$MYRCTL_URL"
