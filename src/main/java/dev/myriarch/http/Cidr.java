@@ -40,7 +40,7 @@ public final class Cidr {
     }
 
     private static int prefixLength(String text, String digits, int width) {
-        if (!HttpCharacters.isDigits(digits)
+        if (!IpLiteral.isDigits(digits)
                 || digits.length() > 3
                 || Integer.parseInt(digits) > width) {
             throw malformed(text, "the prefix length is not a number up to " + width);

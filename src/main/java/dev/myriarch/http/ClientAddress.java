@@ -2,10 +2,8 @@ package dev.myriarch.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsExchange;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,17 +62,6 @@ public final class ClientAddress {
     /** True for an address of {@code server.trustedProxies}. */
     public boolean isTrusted(InetAddress address) {
         return trusted.stream().anyMatch(network -> network.contains(address));
-    }
-
-    /**
-     * The key under which a caller is limited: the IPv4 address (also for an IPv4-mapped one), or
-     * the /64 network of an IPv6 address, since one host has all of that.
-     */
-    public static String limiterKey(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        return address instanceof Inet6Address
-                ? HexFormat.of().formatHex(bytes, 0, 8) + "/64"
-                : address.getHostAddress();
     }
 
     private static List<String> elements(List<String> values) {

@@ -263,11 +263,11 @@ final class ConnectionLoop implements Runnable {
     /** Answers a request that has no exchange, because its head was not understood. */
     private void answer(int status, String reason) throws IOException {
         connection.readDeadline(Duration.ZERO);
-        byte[] body = Problems.ofHead(status, reason);
+        byte[] body = Fallback.problem(status, reason);
         byte[] head =
                 new ResponseHead(status)
                         .field("Date", runtime.date().text())
-                        .field("Content-Type", Problems.TYPE)
+                        .field("Content-Type", Fallback.PROBLEM_TYPE)
                         .field("Content-Length", Integer.toString(body.length))
                         .field("Connection", "close")
                         .bytes();

@@ -1,12 +1,39 @@
 package dev.myriarch.http;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.myriarch.base.ErrorCode;
+import dev.myriarch.base.Value;
+import dev.myriarch.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Plain text answers of the server itself. */
 final class Fallback {
+    static final String PROBLEM_TYPE = "application/problem+json";
+
     private Fallback() {}
+
+    /**
+     * The problem document (RFC 9457) for a request whose head cannot be parsed. It has no request
+     * id.
+     */
+    static byte[] problem(int status, String reason) {
+        ErrorCode code =
+                Arrays.stream(ErrorCode.values())
+                        .filter(each -> each.status() == status)
+                        .findFirst()
+                        .orElse(ErrorCode.BAD_REQUEST);
+        Map<String, Value> document = new LinkedHashMap<>();
+        document.put("type", Value.of("urn:myriarch:problem:" + code.text()));
+        document.put("title", Value.of(ReasonPhrases.of(status)));
+        document.put("status", Value.of(status));
+        document.put("detail", Value.of(reason));
+        document.put("code", Value.of(code.text()));
+        return (Json.write(new Value.Mapping(document)) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
 
     /** Answers what no context takes: {@code OPTIONS *}, else 404. */
     static void answer(HttpExchange exchange) throws IOException {

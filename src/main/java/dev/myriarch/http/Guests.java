@@ -51,7 +51,7 @@ final class Guests {
     /** False when there is no place; the caller closes the connection. */
     boolean enter(HttpConnection connection) {
         var address = connection.transport().remoteAddress().getAddress();
-        String client = ClientAddress.limiterKey(address);
+        String client = ClientKey.of(address);
         boolean shared = limits.proxies().stream().anyMatch(proxy -> proxy.contains(address));
         if (!shared
                 && perClient.getOrDefault(client, 0) >= limits.maxPerClient()

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 /** IP addresses in text. Never asks a resolver. */
 final class IpLiteral {
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     private static final int LONGEST = 45;
 
     private IpLiteral() {}
@@ -37,14 +38,17 @@ final class IpLiteral {
                     close == text.length() - 1
                             || (close > 0
                                     && text.charAt(close + 1) == ':'
-                                    && HttpCharacters.isDigits(text.substring(close + 2)));
+                                    && isDigits(text.substring(close + 2)));
             return close > 0 && portOnly ? parse(text.substring(1, close)) : Optional.empty();
         }
         int colon = text.indexOf(':');
         boolean onePort =
-                colon >= 0
-                        && colon == text.lastIndexOf(':')
-                        && HttpCharacters.isDigits(text.substring(colon + 1));
+                colon >= 0 && colon == text.lastIndexOf(':') && isDigits(text.substring(colon + 1));
         return parse(onePort ? text.substring(0, colon) : text);
+    }
+
+    /** Whether the text has the form of a port or a prefix length. */
+    static boolean isDigits(String text) {
+        return DIGITS.matcher(text).matches();
     }
 }

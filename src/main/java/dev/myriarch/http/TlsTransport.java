@@ -76,7 +76,7 @@ final class TlsTransport implements Transport {
     }
 
     private String client() {
-        return ClientAddress.limiterKey(raw.remoteAddress().getAddress());
+        return ClientKey.of(raw.remoteAddress().getAddress());
     }
 
     private void handshake(SSLEngine engine) throws IOException {

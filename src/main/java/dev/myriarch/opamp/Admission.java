@@ -4,7 +4,7 @@ import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.auth.AgentCredentials;
 import dev.myriarch.auth.FailureLimiter;
 import dev.myriarch.base.TokenBucket;
-import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientKey;
 import dev.myriarch.http.RateLimiter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -129,7 +129,7 @@ final class Admission {
         if (stopping) {
             return refused(503, AFTER_SHUTDOWN, "shutdown");
         }
-        String key = ClientAddress.limiterKey(client);
+        String key = ClientKey.of(client);
         if (!perClient.tryAcquire(key)) {
             return refused(429, AFTER_RATE, "rate_limited");
         }
@@ -173,7 +173,7 @@ final class Admission {
 
     /** Not part of {@link #admit}, because health checks come without a token on purpose. */
     void logMissingToken(InetAddress client) {
-        log(Level.INFO, ClientAddress.limiterKey(client), "it sent no enrollment token");
+        log(Level.INFO, ClientKey.of(client), "it sent no enrollment token");
     }
 
     private void log(Level level, String client, String reason) {

@@ -71,7 +71,7 @@ class ClientAddressTest {
     }
 
     private static String key(String address) {
-        return ClientAddress.limiterKey(InetAddress.ofLiteral(address));
+        return ClientKey.of(InetAddress.ofLiteral(address));
     }
 
     @ParameterizedTest(name = "{0} contains {1}: {2}")

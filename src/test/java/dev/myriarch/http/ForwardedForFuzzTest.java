@@ -57,7 +57,7 @@ public class ForwardedForFuzzTest {
             ClientAddress addresses, InetAddress proxy, List<String> values) {
         ClientAddress.Client peer = new ClientAddress.Client(proxy, false);
         InetAddress client = addresses.resolve(peer, values, values).address();
-        assertThat(ClientAddress.limiterKey(client)).isNotEmpty();
+        assertThat(ClientKey.of(client)).isNotEmpty();
         List<String> chain =
                 values.stream().flatMap(value -> HeaderTokens.split(value).stream()).toList();
         InetAddress expected = proxy;

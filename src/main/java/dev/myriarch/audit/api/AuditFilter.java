@@ -12,7 +12,7 @@ import dev.myriarch.http.ApiFilter;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientKey;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -134,7 +134,7 @@ public final class AuditFilter implements ApiFilter {
     private boolean isTooMuch(ApiRequest request) {
         return request.attribute(Principal.class)
                 .map(caller -> callers.count(caller.reference()))
-                .orElseGet(() -> strangers.count(ClientAddress.limiterKey(request.clientAddress())))
+                .orElseGet(() -> strangers.count(ClientKey.of(request.clientAddress())))
                 .isPositive();
     }
 

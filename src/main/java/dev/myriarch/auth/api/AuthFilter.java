@@ -13,7 +13,7 @@ import dev.myriarch.http.ApiFilter;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientKey;
 import dev.myriarch.http.Route;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,9 +91,7 @@ public final class AuthFilter implements ApiFilter {
         Optional<String> authorization = request.header("Authorization");
         Authentication result =
                 authenticator.authenticate(
-                        authorization,
-                        cookie.of(request),
-                        ClientAddress.limiterKey(request.clientAddress()));
+                        authorization, cookie.of(request), ClientKey.of(request.clientAddress()));
         if (authorization.isPresent() && result instanceof Authentication.Invalid) {
             tokenFailures.accept("invalid");
         } else if (authorization.isPresent() && result instanceof Authentication.TooMany) {

@@ -6,7 +6,7 @@ import dev.myriarch.auth.FailureLimiter;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.base.Value;
 import dev.myriarch.http.ApiRequest;
-import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientKey;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -50,7 +50,7 @@ final class LoginAudit {
      * @param reason for operators; empty where the method says it all
      */
     void refused(String name, String method, String reason, ApiRequest request) {
-        String client = ClientAddress.limiterKey(request.clientAddress());
+        String client = ClientKey.of(request.clientAddress());
         if (refusals.count(client).isPositive() || allRefusals.count(ALL).isPositive()) {
             return;
         }

@@ -14,7 +14,7 @@ import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -102,7 +102,7 @@ public final class LoginHandlers {
     /** The key of the client, if it may try; nobody reads the body of one that has to wait. */
     private String admitted(ApiRequest request) {
         requireJson(request);
-        String client = ClientAddress.limiterKey(request.clientAddress());
+        String client = ClientKey.of(request.clientAddress());
         Duration delay = auth.loginDelay(client);
         if (delay.isPositive()) {
             throw Refusals.tooMany(delay);

@@ -14,7 +14,7 @@ import dev.myriarch.gen.Query;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientKey;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -81,7 +81,7 @@ public final class OidcHandlers {
             return failed(request, outcome, "the provider says " + refusal.get());
         }
         // Each attempt costs a call to the provider, which may refuse us for too many.
-        String client = ClientAddress.limiterKey(request.clientAddress());
+        String client = ClientKey.of(request.clientAddress());
         Duration delay = auth.countLogin(client);
         if (delay.isPositive()) {
             throw Refusals.tooMany(delay);

@@ -16,7 +16,7 @@ import dev.myriarch.gen.ProgramSessionDto;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +53,7 @@ public final class ProgramHandlers {
     }
 
     private ApiResponse login(ApiRequest request) throws IOException {
-        String client = ClientAddress.limiterKey(request.clientAddress());
+        String client = ClientKey.of(request.clientAddress());
         Duration delay = auth.loginDelay(client);
         if (delay.isPositive()) {
             throw Refusals.tooMany(delay);

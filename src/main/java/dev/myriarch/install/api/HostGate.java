@@ -6,7 +6,7 @@ import dev.myriarch.auth.FailureLimiter;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
 import dev.myriarch.http.ApiRequest;
-import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientKey;
 import dev.myriarch.http.ProblemException;
 import dev.myriarch.install.HostPlanner;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public final class HostGate {
 
     /** The same refusal for every token that does not count. */
     HostPlanner.Enrollment require(ApiRequest request) {
-        String client = ClientAddress.limiterKey(request.clientAddress());
+        String client = ClientKey.of(request.clientAddress());
         Duration wait = failures.count(client);
         if (wait.isPositive()) {
             throw tooMany(wait);
