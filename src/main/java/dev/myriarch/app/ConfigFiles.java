@@ -6,6 +6,7 @@ import dev.myriarch.config.ConfigLoader;
 import dev.myriarch.config.GitopsConfig;
 import dev.myriarch.config.Mode;
 import dev.myriarch.config.Problem;
+import dev.myriarch.config.SecretLocations;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ final class ConfigFiles {
     }
 
     /** Where the secrets of a production server are. */
-    static ConfigLoader.Secrets secrets(Optional<Path> file) {
+    static SecretLocations secrets(Optional<Path> file) {
         return new ConfigLoader(Mode.PRODUCTION, System.getenv()).secrets(file);
     }
 

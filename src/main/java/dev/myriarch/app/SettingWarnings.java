@@ -4,10 +4,10 @@ import dev.myriarch.auth.Tokens;
 import dev.myriarch.config.AuthConfig;
 import dev.myriarch.config.Config;
 import dev.myriarch.config.ConfigException;
-import dev.myriarch.config.ConfigLoader;
 import dev.myriarch.config.OpampConfig;
 import dev.myriarch.config.Problem;
 import dev.myriarch.config.SecretFile;
+import dev.myriarch.config.SecretLocations;
 import dev.myriarch.config.ServerConfig;
 import dev.myriarch.db.DatabaseUrl;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class SettingWarnings {
     /**
      * @param files whether the files that the settings name may be looked at
      */
-    static List<Problem> of(Config config, ConfigLoader.Secrets secrets, boolean files) {
+    static List<Problem> of(Config config, SecretLocations secrets, boolean files) {
         SettingWarnings found = new SettingWarnings();
         found.checkServer(config);
         found.checkLogin(config.auth());

@@ -4,20 +4,13 @@ import dev.myriarch.alias.settings.SettingAlias;
 import dev.myriarch.alias.settings.SettingsUpgrade;
 import dev.myriarch.base.Value;
 import dev.myriarch.yaml.Position;
-import dev.myriarch.yaml.YamlException;
-import dev.myriarch.yaml.YamlLimits;
-import dev.myriarch.yaml.YamlNode;
 import dev.myriarch.yaml.YamlNode.MappingNode;
-import dev.myriarch.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +20,6 @@ import java.util.Optional;
  * method throws {@link ConfigException} with all problems at once.
  */
 public final class ConfigLoader {
-    private static final int MAX_BYTES = 1 << 20;
-    private static final YamlLimits LIMITS = new YamlLimits(MAX_BYTES, 20, 20_000);
-
     private final Mode mode;
     private final Map<String, String> variables;
 
@@ -43,7 +33,7 @@ public final class ConfigLoader {
 
     /** Settings of a file that is read in UTF-8, at most 1 MiB. */
     public Config load(Path file) {
-        return load(read(file));
+        return load(SettingsYaml.read(file));
     }
 
     /** Settings without a file: defaults and variables. */
@@ -56,28 +46,14 @@ public final class ConfigLoader {
         return decode(yaml).config();
     }
 
-    /**
-     * Where the secrets are.
-     *
-     * @param files that the settings name
-     * @param written settings whose secret stands in the file of the settings itself
-     */
-    public record Secrets(List<SecretFile> files, List<String> written) {
-        public Secrets {
-            files = List.copyOf(files);
-            written = List.copyOf(written);
-        }
-    }
-
     /** Where the secrets of the settings are. */
-    public Secrets secrets(Optional<Path> file) {
-        Decoding decoding = decode(file.map(ConfigLoader::read).orElse("")).decoding();
-        return new Secrets(decoding.secretFiles(), decoding.writtenSecrets());
+    public SecretLocations secrets(Optional<Path> file) {
+        return decode(file.map(SettingsYaml::read).orElse("")).decoding().secrets();
     }
 
     /** Every file that the settings name, secrets among them. */
     public List<SecretFile> files(Optional<Path> file) {
-        return List.copyOf(decode(file.map(ConfigLoader::read).orElse("")).decoding().files());
+        return List.copyOf(decode(file.map(SettingsYaml::read).orElse("")).decoding().files());
     }
 
     /**
@@ -85,26 +61,7 @@ public final class ConfigLoader {
      * are hidden.
      */
     public Value.Mapping effective(Optional<Path> file) {
-        Map<String, Value> effective =
-                decode(file.map(ConfigLoader::read).orElse("")).decoding().effective();
-        return tree("", effective);
-    }
-
-    static Value.Mapping tree(String prefix, Map<String, Value> values) {
-        Map<String, Value> level = new LinkedHashMap<>();
-        values.forEach((path, value) -> {
-            if (path.startsWith(prefix)) {
-                String rest = path.substring(prefix.length());
-                int dot = rest.indexOf('.');
-                if (dot < 0) {
-                    level.put(rest, value);
-                } else {
-                    String key = rest.substring(0, dot);
-                    level.computeIfAbsent(key, _ -> tree(prefix + key + ".", values));
-                }
-            }
-        });
-        return new Value.Mapping(level);
+        return decode(file.map(SettingsYaml::read).orElse("")).decoding().effective();
     }
 
     private record Decoded(Config config, Decoding decoding) {}
@@ -114,7 +71,7 @@ public final class ConfigLoader {
         SettingsUpgrade upgrade = upgrade(yaml);
         upgrade.errors()
                 .forEach(note -> problems.add(note.name(), note.position(), note.message()));
-        Environment environment = new Environment(upgrade.variables());
+        Environment environment = ServerEnvironment.of(upgrade.variables());
         SettingAlias.ALL.stream()
                 .filter(SettingAlias::hasVariable)
                 .forEach(alias -> environment.ignore(alias.name()));
@@ -122,7 +79,7 @@ public final class ConfigLoader {
         Section root = Section.root(decoding, layers(upgrade.file()));
         Config config = Config.decode(mode, root);
         root.reportUnknown();
-        environment.reportUnknown(Environment.PREFIX, problems);
+        environment.reportUnknown(ServerEnvironment.PREFIX, problems);
         ConsistencyRules.check(config, problems);
         if (mode == Mode.PRODUCTION) {
             ProductionRules.check(config, problems);
@@ -135,17 +92,19 @@ public final class ConfigLoader {
 
     /** One warning for each deprecated setting or variable in use. */
     public List<Problem> deprecations(Optional<Path> file) {
-        return upgrade(file.map(ConfigLoader::read).orElse("")).warnings().stream()
+        return upgrade(file.map(SettingsYaml::read).orElse("")).warnings().stream()
                 .map(note -> new Problem(note.name(), note.position(), note.message()))
                 .toList();
     }
 
     private SettingsUpgrade upgrade(String yaml) {
-        return SettingsUpgrade.of(root(yaml), variables, new Environment(variables));
+        return SettingsUpgrade.of(
+                root(yaml), variables, new ServerEnvironment(ServerEnvironment.of(variables)));
     }
 
     private static MappingNode root(String yaml) {
-        return parse(yaml).orElse(new MappingNode(new Position(1, 1), false, List.of()));
+        return SettingsYaml.parse(yaml)
+                .orElse(new MappingNode(new Position(1, 1), false, List.of()));
     }
 
     /**
@@ -154,21 +113,21 @@ public final class ConfigLoader {
      */
     public DatabaseConfig loadDatabase(Optional<Path> file) {
         Problems problems = new Problems();
-        Environment environment = new Environment(variables);
+        Environment environment = ServerEnvironment.of(variables);
         Decoding decoding = new Decoding(environment, problems);
         Section root =
-                Section.root(decoding, layers(root(file.map(ConfigLoader::read).orElse(""))));
+                Section.root(decoding, layers(root(file.map(SettingsYaml::read).orElse(""))));
         DatabaseConfig database = root.section("database", DatabaseConfig::decode);
-        environment.reportUnknown(Environment.PREFIX + "DATABASE_", problems);
+        environment.reportUnknown(ServerEnvironment.PREFIX + "DATABASE_", problems);
         problems.throwIfAny();
         return database;
     }
 
     /** Every key with type, default of the production mode and variable, in the order of a file. */
     public static List<Setting> settings() {
-        Decoding decoding = new Decoding(new Environment(Map.of()), new Problems());
+        Decoding decoding = new Decoding(ServerEnvironment.of(Map.of()), new Problems());
         Config.decode(Mode.PRODUCTION, Section.root(decoding, List.of()));
-        return List.copyOf(decoding.settings());
+        return decoding.settings().stream().map(UnusedSettings::annotate).toList();
     }
 
     /** The file with every default, as it is shipped. */
@@ -180,50 +139,9 @@ public final class ConfigLoader {
         List<MappingNode> layers = new ArrayList<>();
         layers.add(file);
         if (mode == Mode.DEVELOPMENT) {
-            parse(resource("development.yaml")).ifPresent(layers::add);
+            SettingsYaml.parse(resource("development.yaml")).ifPresent(layers::add);
         }
         return layers;
-    }
-
-    static Optional<MappingNode> parse(String yaml) {
-        try {
-            List<YamlNode> documents = YamlReader.read(yaml, LIMITS);
-            if (documents.isEmpty() || SectionKeys.isNull(documents.getFirst())) {
-                return Optional.empty();
-            }
-            if (documents.size() > 1) {
-                throw failure("the file holds more than one YAML document");
-            }
-            if (documents.getFirst() instanceof MappingNode mapping) {
-                return Optional.of(mapping);
-            }
-            throw failure("the file must be a map of sections");
-        } catch (YamlException e) {
-            throw new ConfigException(
-                    List.of(
-                            new Problem(
-                                    "",
-                                    Optional.of(e.position()),
-                                    String.valueOf(e.getMessage()))));
-        }
-    }
-
-    static String read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw failure("the file %s is larger than %d bytes".formatted(file, MAX_BYTES));
-            }
-            return new String(bytes, StandardCharsets.UTF_8);
-        } catch (NoSuchFileException e) {
-            throw failure("the file %s does not exist".formatted(file));
-        } catch (IOException e) {
-            throw failure("the file %s cannot be read: %s".formatted(file, e.getMessage()));
-        }
-    }
-
-    private static ConfigException failure(String message) {
-        return new ConfigException(List.of(new Problem("", Optional.empty(), message)));
     }
 
     private static String resource(String name) {

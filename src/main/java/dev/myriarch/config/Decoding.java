@@ -45,8 +45,8 @@ final class Decoding {
         writtenSecrets.add(path);
     }
 
-    List<String> writtenSecrets() {
-        return writtenSecrets;
+    SecretLocations secrets() {
+        return new SecretLocations(secretFiles, writtenSecrets);
     }
 
     /** A file that a setting names, a secret or not. */
@@ -63,9 +63,26 @@ final class Decoding {
         return files;
     }
 
-    /** Values by the path of their setting. */
-    Map<String, Value> effective() {
-        return effective;
+    /** The values in use, as the tree of a file. */
+    Value.Mapping effective() {
+        return tree("", effective);
+    }
+
+    private static Value.Mapping tree(String prefix, Map<String, Value> values) {
+        Map<String, Value> level = new LinkedHashMap<>();
+        values.forEach((path, value) -> {
+            if (path.startsWith(prefix)) {
+                String rest = path.substring(prefix.length());
+                int dot = rest.indexOf('.');
+                if (dot < 0) {
+                    level.put(rest, value);
+                } else {
+                    String key = rest.substring(0, dot);
+                    level.computeIfAbsent(key, _ -> tree(prefix + key + ".", values));
+                }
+            }
+        });
+        return new Value.Mapping(level);
     }
 
     /** Remembers a path whose value is not the default. */
@@ -79,9 +96,5 @@ final class Decoding {
 
     List<Setting> settings() {
         return settings;
-    }
-
-    List<SecretFile> secretFiles() {
-        return secretFiles;
     }
 }

@@ -1,7 +1,5 @@
 package dev.myriarch.config;
 
-import dev.myriarch.alias.settings.SettingAlias;
-import dev.myriarch.alias.settings.SettingsUpgrade;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,19 +20,7 @@ import org.jspecify.annotations.Nullable;
  * server.publicUrl}, as does {@code MYRIARCH_SERVER_PUBLICURL}, because underscores do not count;
  * and {@code ${NAME}} in a text stands for any of them. Confined to one thread.
  */
-final class Environment implements SettingsUpgrade.Variables {
-    static final String PREFIX = "MYRIARCH_";
-
-    /** Variables that are no settings of the server. */
-    private static final List<String> OTHER_PREFIXES =
-            List.of(
-                    "MYRIARCH_DEV_CACHE",
-                    "MYRIARCH_DEV_POSTGRES_ARCHIVE",
-                    "MYRIARCH_DEV_POSTGRES_BIN",
-                    "MYRIARCH_EXEC_",
-                    SettingAlias.SECRET_VARIABLES,
-                    "MYRIARCH_TEST_");
-
+final class Environment {
     /** What Kubernetes adds to a container for a Service whose name begins with myriarch. */
     private static final Pattern SERVICE_LINK =
             Pattern.compile(
@@ -47,21 +33,20 @@ final class Environment implements SettingsUpgrade.Variables {
             Pattern.compile("(\\$?)\\$\\{([^}:]*)(?:(:-)([^}]*))?}");
 
     private final String prefix;
+    private final List<String> otherPrefixes;
     private final Map<String, String> variables;
     private final Set<String> known = new HashSet<>();
 
     /** The names of variables by what is left of them without underscores. */
     private final Map<String, List<String>> spellings = new HashMap<>();
 
-    Environment(Map<String, String> variables) {
-        this(PREFIX, variables);
-    }
-
     /**
      * @param prefix of the variables that override settings
+     * @param otherPrefixes of variables below {@code prefix} that are not settings
      */
-    Environment(String prefix, Map<String, String> variables) {
+    Environment(String prefix, List<String> otherPrefixes, Map<String, String> variables) {
         this.prefix = prefix;
+        this.otherPrefixes = List.copyOf(otherPrefixes);
         this.variables = Map.copyOf(variables);
         for (String name : new TreeSet<>(variables.keySet())) {
             if (name.startsWith(prefix) && !isOther(name)) {
@@ -74,8 +59,8 @@ final class Environment implements SettingsUpgrade.Variables {
         return name.replace("_", "");
     }
 
-    @Override
-    public String variable(String path) {
+    /** The name of the variable that overrides {@code path}. */
+    String variable(String path) {
         StringBuilder name = new StringBuilder(prefix);
         for (int at = 0; at < path.length(); at++) {
             char c = path.charAt(at);
@@ -93,14 +78,9 @@ final class Environment implements SettingsUpgrade.Variables {
         return setFor(path).stream().findFirst().map(variables::get);
     }
 
-    @Override
-    public List<String> setFor(String path) {
+    /** The variables that are set for {@code path}, in any spelling. */
+    List<String> setFor(String path) {
         return List.copyOf(spellings.getOrDefault(plain(variable(path)), List.of()));
-    }
-
-    @Override
-    public Optional<String> resolve(String text) {
-        return expand(text, "", new Problems());
     }
 
     /** The variable of {@code path} overrides nothing; references to it still work. */
@@ -135,7 +115,7 @@ final class Environment implements SettingsUpgrade.Variables {
     }
 
     private boolean isOther(String name) {
-        return OTHER_PREFIXES.stream().anyMatch(name::startsWith)
+        return otherPrefixes.stream().anyMatch(name::startsWith)
                 || SERVICE_LINK.matcher(name).matches()
                 || (name.endsWith("_PORT")
                         && LINK_ADDRESS.matcher(variables.getOrDefault(name, "")).matches());

@@ -26,10 +26,7 @@ public record ProgramSettings<T>(
      * @param effective every setting that counts, as the tree of a file; secrets are hidden
      */
     public record Loaded<T>(
-            T settings,
-            ConfigLoader.Secrets secrets,
-            List<SecretFile> files,
-            Value.Mapping effective) {
+            T settings, SecretLocations secrets, List<SecretFile> files, Value.Mapping effective) {
         public Loaded {
             files = List.copyOf(files);
         }
@@ -42,31 +39,28 @@ public record ProgramSettings<T>(
      * @throws ConfigException with all problems
      */
     public Loaded<T> load(Path file, Map<String, String> variables) {
-        return parse(ConfigLoader.read(file), variables);
+        return parse(SettingsYaml.read(file), variables);
     }
 
     /** As {@link #load}, for the text of a file. */
     public Loaded<T> parse(String yaml, Map<String, String> variables) {
         Problems problems = new Problems();
-        Environment environment = new Environment(prefix, variables);
+        Environment environment = new Environment(prefix, List.of(), variables);
         Decoding decoding = new Decoding(environment, problems);
-        List<MappingNode> layers = ConfigLoader.parse(yaml).map(List::of).orElse(List.of());
+        List<MappingNode> layers = SettingsYaml.parse(yaml).map(List::of).orElse(List.of());
         Section root = Section.root(decoding, layers);
         T decoded = decoder.apply(root);
         root.reportUnknown();
         environment.reportUnknown(prefix, problems);
         rules.accept(decoded, problems);
         problems.throwIfAny();
-        return new Loaded<>(
-                decoded,
-                new ConfigLoader.Secrets(decoding.secretFiles(), decoding.writtenSecrets()),
-                decoding.files(),
-                ConfigLoader.tree("", decoding.effective()));
+        return new Loaded<>(decoded, decoding.secrets(), decoding.files(), decoding.effective());
     }
 
     /** Every key with type, default and variable, in the order of a file. */
     public List<Setting> settings() {
-        Decoding decoding = new Decoding(new Environment(prefix, Map.of()), new Problems());
+        Decoding decoding =
+                new Decoding(new Environment(prefix, List.of(), Map.of()), new Problems());
         T _ = decoder.apply(Section.root(decoding, List.of()));
         return List.copyOf(decoding.settings());
     }

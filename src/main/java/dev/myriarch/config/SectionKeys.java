@@ -76,9 +76,7 @@ final class SectionKeys {
     }
 
     private void add(String key, String type, String fallback, String variable) {
-        String path = pathOf(key);
-        String unused = UnusedSettings.reason(path).orElse("");
-        decoding.add(new Setting(path, type, fallback, variable, unused));
+        decoding.add(new Setting(pathOf(key), type, fallback, variable, ""));
     }
 
     /** Remembers that the key is not at its default. */

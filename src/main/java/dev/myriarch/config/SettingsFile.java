@@ -19,14 +19,14 @@ public final class SettingsFile {
      * @throws ConfigException with all problems
      */
     public static <T> T read(Path file, Function<Section, T> decoder) {
-        return parse(ConfigLoader.read(file), decoder);
+        return parse(SettingsYaml.read(file), decoder);
     }
 
     /** As {@link #read}, for the text of a file. */
     public static <T> T parse(String yaml, Function<Section, T> decoder) {
         Problems problems = new Problems();
-        Decoding decoding = new Decoding(new Environment(Map.of()), problems);
-        List<MappingNode> layers = ConfigLoader.parse(yaml).map(List::of).orElse(List.of());
+        Decoding decoding = new Decoding(new Environment("", List.of(), Map.of()), problems);
+        List<MappingNode> layers = SettingsYaml.parse(yaml).map(List::of).orElse(List.of());
         Section root = Section.rootWithoutVariables(decoding, layers);
         T decoded = decoder.apply(root);
         root.reportUnknown();

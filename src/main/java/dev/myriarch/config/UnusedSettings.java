@@ -20,6 +20,16 @@ final class UnusedSettings {
 
     private UnusedSettings() {}
 
+    /** The setting with the reason why it has no effect, if it has none. */
+    static Setting annotate(Setting setting) {
+        return new Setting(
+                setting.path(),
+                setting.type(),
+                setting.fallback(),
+                setting.variable(),
+                reason(setting.path()).orElse(""));
+    }
+
     /** Empty when the setting works. */
     static Optional<String> reason(String path) {
         String above = path;

@@ -43,7 +43,7 @@ class SettingsTest {
 
     @Test
     void shippedFileHasEveryKeyAndNoOther() {
-        MappingNode file = ConfigLoader.parse(ConfigLoader.defaultFile()).orElseThrow();
+        MappingNode file = SettingsYaml.parse(ConfigLoader.defaultFile()).orElseThrow();
         List<String> paths = ConfigLoader.settings().stream().map(Setting::path).toList();
         List<String> inFile = new ArrayList<>();
         collect("", file, paths, inFile);
@@ -154,12 +154,12 @@ class SettingsTest {
     /** Without the rules between settings. */
     private static Config decode(String yaml, Map<String, String> variables) {
         Problems problems = new Problems();
-        Environment environment = new Environment(variables);
-        Optional<MappingNode> file = ConfigLoader.parse(yaml);
+        Environment environment = ServerEnvironment.of(variables);
+        Optional<MappingNode> file = SettingsYaml.parse(yaml);
         Section root = Section.root(new Decoding(environment, problems), file.stream().toList());
         Config config = Config.decode(Mode.PRODUCTION, root);
         root.reportUnknown();
-        environment.reportUnknown(Environment.PREFIX, problems);
+        environment.reportUnknown(ServerEnvironment.PREFIX, problems);
         assertThatCode(problems::throwIfAny).doesNotThrowAnyException();
         return config;
     }

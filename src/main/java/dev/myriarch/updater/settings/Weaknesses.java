@@ -1,9 +1,9 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.ConfigLoader;
 import dev.myriarch.config.Problem;
 import dev.myriarch.config.ProgramSettings;
 import dev.myriarch.config.SecretFile;
+import dev.myriarch.config.SecretLocations;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public final class Weaknesses {
                 !settings.update().signatures().required(),
                 "update.requireSignature",
                 "is false, so the server alone decides what runs on this host");
-        ConfigLoader.Secrets secrets = loaded.secrets();
+        SecretLocations secrets = loaded.secrets();
         for (String setting : secrets.written()) {
             weaknesses.add(setting, "the secret is set inline: put it in a separate file instead");
         }
