@@ -57,7 +57,7 @@ final class DevFleet implements AutoCloseable {
         return Thread.startVirtualThread(() -> {
             try {
                 // The log says already what was expected and did not happen.
-                List<String> _ = story.play();
+                List<String> _ = story.run();
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

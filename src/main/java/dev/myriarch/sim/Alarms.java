@@ -11,12 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Runs things at their time on virtual threads; one thread watches the time. Thread-safe. */
+/**
+ * Runs scheduled tasks on virtual threads; one platform thread waits for the next due time.
+ * Thread-safe.
+ */
 final class Alarms implements AutoCloseable {
     /** Alarms within this time go off together. */
     private static final Duration PRECISION = Duration.ofMillis(5);
 
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /** Brief actions that share a thread: few enough that one that waits holds up few. */
     private static final int TOGETHER = 16;
@@ -116,8 +119,8 @@ final class Alarms implements AutoCloseable {
     @SuppressWarnings("WaitNotInLoop")
     private void awaitFirst(Instant now) throws InterruptedException {
         Alarm first = alarms.peek();
-        Duration wait = first == null ? LONGEST_WAIT : Duration.between(now, first.at());
-        Duration bounded = wait.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : wait;
+        Duration wait = first == null ? MAX_WAIT : Duration.between(now, first.at());
+        Duration bounded = wait.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : wait;
         long nanos = Math.max(bounded.toNanos(), PRECISION.toNanos());
         boolean _ = earlier.await(nanos, TimeUnit.NANOSECONDS);
     }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How long answers of the server take, in buckets that grow by an eighth, so that a percentile is
- * right to about a tenth. Thread-safe.
+ * A histogram of the server's response times. It has eight buckets for each doubling, so a
+ * percentile is accurate to about 10 percent. Thread-safe.
  */
 final class AnswerTimes {
     private static final int STEPS = 8;

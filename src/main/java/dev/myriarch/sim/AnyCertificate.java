@@ -8,7 +8,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Takes every certificate, whoever it is for: simulated agents have nothing to lose. */
+/**
+ * Trusts every certificate for every host name. Only the simulator uses it, and only when the user
+ * turns verification off.
+ */
 final class AnyCertificate extends X509ExtendedTrustManager {
     private AnyCertificate() {}
 

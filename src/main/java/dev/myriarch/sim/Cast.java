@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Makes players for hosts. Immutable. */
+/**
+ * Creates the {@link PlayedHost} of each host, with a {@link Player} for its supervisor and one for
+ * its updater, if it has one. Immutable.
+ */
 final class Cast {
     private final Stage stage;
     private final Configurations configurations;
@@ -34,23 +37,23 @@ final class Cast {
     /**
      * @param remembered by instance UID
      */
-    List<PlayedHost> play(List<Host> hosts, Map<UUID, Memory> remembered) {
+    List<PlayedHost> create(List<Host> hosts, Map<UUID, Memory> remembered) {
         return hosts.stream()
-                .map(host -> play(host, Optional.ofNullable(remembered.get(host.uid()))))
+                .map(host -> create(host, Optional.ofNullable(remembered.get(host.uid()))))
                 .toList();
     }
 
-    private PlayedHost play(Host host, Optional<Memory> remembered) {
+    private PlayedHost create(Host host, Optional<Memory> remembered) {
         Supervisor supervisor = new Supervisor(host, configurations, dice);
         remembered.ifPresent(supervisor::remember);
-        Player player = new Player(supervisor, stage, _ -> {});
+        Player driver = new Player(supervisor, stage, _ -> {});
         if (!updaters || !host.group().updater()) {
-            return new PlayedHost(supervisor, player, Optional.empty());
+            return new PlayedHost(supervisor, driver, Optional.empty());
         }
-        PlayedHost alone = new PlayedHost(supervisor, player, Optional.empty());
+        PlayedHost alone = new PlayedHost(supervisor, driver, Optional.empty());
         Updater updater = new Updater(host, serverEndpoint, dice, alone::version);
         return new PlayedHost(
-                supervisor, player, Optional.of(new Player(updater, stage, alone::upgrade)));
+                supervisor, driver, Optional.of(new Player(updater, stage, alone::upgrade)));
     }
 
     /** A copy of a machine, with another name and the same instance UID. */

@@ -25,7 +25,7 @@ final class Churn {
 
     private static void next(Simulation simulation) {
         simulation
-                .alarms()
+                .scheduler()
                 .set(
                         simulation.clock().instant().plus(STEP),
                         () -> {

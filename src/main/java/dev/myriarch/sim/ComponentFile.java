@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Lists of component types: a map of {@code receivers}, {@code processors} and so on to types. */
+/**
+ * Reads a file of component types: a map from {@code receivers}, {@code processors} and so on to
+ * lists of types.
+ */
 final class ComponentFile {
     private ComponentFile() {}
 

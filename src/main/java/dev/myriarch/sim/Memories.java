@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Writes down what the hosts remember, when it has changed. Thread-safe. */
+/**
+ * Saves the stored state of all supervisors to the {@link StateFile} when it has changed.
+ * Thread-safe.
+ */
 final class Memories {
     /** A simulator that is killed forgets so much at most. */
     static final Duration INTERVAL = Duration.ofSeconds(2);

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * What a person has to know of connections, one line for all agents that it happens to.
+ * Logs connection failures and recoveries, with one line for all agents that have the same one.
  * Thread-safe.
  */
 final class Notices {

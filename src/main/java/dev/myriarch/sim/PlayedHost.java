@@ -11,50 +11,51 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A host that is played. Thread-safe.
+ * A host in a running simulation: its supervisor and updater, and the faults that can be injected
+ * into them. Thread-safe.
  *
  * @param updater empty when the host has none
  */
-record PlayedHost(Supervisor supervisor, Player player, Optional<Player> updater) {
+record PlayedHost(Supervisor supervisor, Player driver, Optional<Player> updater) {
     Host host() {
         return supervisor.host();
     }
 
     Optional<Memory> memory() {
-        return player.look(supervisor::memory);
+        return driver.read(supervisor::memory);
     }
 
     String version() {
-        return player.look(supervisor::version);
+        return driver.read(supervisor::version);
     }
 
     /** Its collector was replaced from outside. */
     void upgrade(String version) {
-        player.happens(now -> supervisor.upgrade(version, now));
+        driver.dispatch(now -> supervisor.upgrade(version, now));
     }
 
     /** Collector and updater lose the network together. */
     void cut(Duration pause) {
-        player.cut(pause);
+        driver.cut(pause);
         updater.ifPresent(each -> each.cut(pause));
     }
 
     void crash() {
-        player.happens(now -> {
+        driver.dispatch(now -> {
             supervisor.crash(now);
             return List.of();
         });
     }
 
     void trouble(Duration time) {
-        player.happens(now -> {
+        driver.dispatch(now -> {
             supervisor.trouble(now, time);
             return List.of();
         });
     }
 
     void revert() {
-        player.happens(_ -> {
+        driver.dispatch(_ -> {
             supervisor.revert();
             return List.of();
         });
@@ -69,7 +70,7 @@ record PlayedHost(Supervisor supervisor, Player player, Optional<Player> updater
         all.put("group", Value.of(host().group().name()));
         all.put("site", Value.of(host().site().id()));
         all.put("version", Value.of(version()));
-        all.put("connected", Value.of(player.isConnected()));
+        all.put("connected", Value.of(driver.isConnected()));
         memory().ifPresent(memory -> {
             String status = memory.status().name();
             all.put(

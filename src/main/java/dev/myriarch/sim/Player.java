@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a simulated agent: passes events to it, then runs its effects without holding its lock.
- * Thread-safe.
+ * Drives one simulated agent over its connection: passes events to it under a lock, then runs its
+ * effects without the lock. Thread-safe.
  */
 final class Player {
     private static final System.Logger LOG = System.getLogger(Player.class.getName());
@@ -51,18 +51,18 @@ final class Player {
         this.stage = stage;
     }
 
-    /** Looks at the agent while nothing happens to it. */
-    <T> T look(Supplier<T> look) {
+    /** Reads from the agent under its lock. */
+    <T> T read(Supplier<T> query) {
         lock.lock();
         try {
-            return look.get();
+            return query.get();
         } finally {
             lock.unlock();
         }
     }
 
     /** Something happens to the agent. */
-    void happens(Function<Instant, List<Effect>> event) {
+    void dispatch(Function<Instant, List<Effect>> event) {
         lock.lock();
         try {
             effects.addAll(event.apply(stage.clock().instant()));
@@ -81,13 +81,13 @@ final class Player {
         Instant next = agent.wakeAt();
         if (next.isBefore(alarm)) {
             alarm = next;
-            stage.alarms().setBrief(next, this::wake);
+            stage.scheduler().setBrief(next, this::wake);
         }
     }
 
     /** The time of an alarm has come; it may be one that does not count any more. */
     void wake() {
-        happens(now -> {
+        dispatch(now -> {
             if (alarm.isAfter(now)) {
                 return List.of();
             }
@@ -132,7 +132,7 @@ final class Player {
                     // Heartbeats go on meanwhile.
                     Thread.startVirtualThread(() -> {
                         Optional<String> error = stage.downloads().fetch(file);
-                        happens(now -> agent.downloaded(error, now));
+                        dispatch(now -> agent.downloaded(error, now));
                     });
             case Effect.Upgrade(String version) -> upgrade.accept(version);
             case Effect.Count(Effect.Event event) -> stage.metrics().count(event);
@@ -181,11 +181,11 @@ final class Player {
     private void again(Wire.Attempt.Futile outcome) {
         switch (outcome) {
             case Wire.Attempt.Refused refused -> {
-                stage.notices().refused(refused.status());
+                stage.connectionLog().refused(refused.status());
                 again(refused.retryAfter());
             }
             case Wire.Attempt.Failed(String reason) -> {
-                stage.notices().unreachable(reason);
+                stage.connectionLog().unreachable(reason);
                 again(Optional.empty());
             }
         }
@@ -193,7 +193,7 @@ final class Player {
 
     private void opened(Line fresh, Wire wire) {
         stage.metrics().connected(agent);
-        happens(now -> {
+        dispatch(now -> {
             fresh.wire = wire;
             if (fresh.over) {
                 return List.of();
@@ -241,7 +241,7 @@ final class Player {
 
     /** The agent says good-bye and its connection ends. */
     void stop() {
-        happens(agent::stopping);
+        dispatch(agent::stopping);
     }
 
     /** One connection, from the first attempt to its end. */
@@ -276,9 +276,9 @@ final class Player {
             heard();
             Optional<ServerToAgent> parsed = parse(message, offset);
             if (parsed.isEmpty()) {
-                stage.notices().unreadable();
+                stage.connectionLog().unreadable();
             } else {
-                happens(now -> agent.received(parsed.get(), now));
+                dispatch(now -> agent.received(parsed.get(), now));
             }
         }
 
@@ -299,7 +299,7 @@ final class Player {
                 stage.metrics().answers().add(System.nanoTime() - asked);
             }
             stage.metrics().received();
-            stage.notices().answered();
+            stage.connectionLog().answered();
         }
 
         private static Optional<ServerToAgent> parse(byte[] message, int offset) {
@@ -329,7 +329,7 @@ final class Player {
 
         private void end() {
             stage.metrics().disconnected(agent);
-            happens(_ -> {
+            dispatch(_ -> {
                 over = true;
                 if (line == this) {
                     line = null;

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Prints how a simulation is going. Confined to the alarm that calls it, and then to the end. */
+/**
+ * Prints the progress of a simulation. Confined to the scheduled task that calls it, and afterwards
+ * to the thread that ends the run.
+ */
 final class Progress {
     /** How it is printed. */
     enum Form {

@@ -159,7 +159,7 @@ final class RunCommand implements Callable<Integer> {
             story.map(each -> new Story(each, simulation, options.target(), token))
                     .ifPresent(each ->
                             Thread.startVirtualThread(() -> {
-                                unmet.addAll(play(each));
+                                unmet.addAll(runScenario(each));
                                 over.complete(Optional.empty());
                             }));
             Optional<String> failure = watch(over, progress, limit);
@@ -178,9 +178,9 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> play(Story story) {
+    private static List<String> runScenario(Story story) {
         try {
-            return story.play();
+            return story.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of("the scenario was interrupted");

@@ -24,9 +24,9 @@ public final class Simulation implements Stage, AutoCloseable {
     private static final Duration RUSH = Duration.ofSeconds(5);
 
     private final InstantSource clock = InstantSource.system();
-    private final Alarms alarms = new Alarms(clock);
+    private final Alarms scheduler = new Alarms(clock);
     private final SimMetrics metrics = new SimMetrics();
-    private final Notices notices;
+    private final Notices connectionLog;
     private final Wire.Dialer dialer;
     private final Downloads downloads;
     private final Turns turns;
@@ -39,8 +39,8 @@ public final class Simulation implements Stage, AutoCloseable {
     public static Simulation start(SimOptions options) {
         Simulation simulation = new Simulation(options);
         simulation.metrics.played(simulation.hosts.size());
-        simulation.alarms.start();
-        simulation.players().forEach(player -> simulation.connectAfter(player, Duration.ZERO));
+        simulation.scheduler.start();
+        simulation.drivers().forEach(driver -> simulation.connectAfter(driver, Duration.ZERO));
         simulation.memories.ifPresent(simulation::keep);
         Churn.start(simulation);
         return simulation;
@@ -48,27 +48,27 @@ public final class Simulation implements Stage, AutoCloseable {
 
     private Simulation(SimOptions options) {
         Population population = options.population();
-        notices = new Notices(clock, options.hopeless());
+        connectionLog = new Notices(clock, options.hopeless());
         // Each host may have an updater and be copied.
         dialer = options.target().dialer(3 * population.hosts().size());
         downloads = new Downloads(options.target().tls(), options.fakeDownloads());
-        turns = new Turns(population.connectRate(), clock, alarms::set);
+        turns = new Turns(population.connectRate(), clock, scheduler::set);
         cast = new Cast(this, options);
         Optional<StateFile> state = options.state().map(StateFile::new);
         Map<UUID, Memory> remembered = state.map(StateFile::read).orElse(Map.of());
-        hosts = cast.play(population.hosts(), remembered);
+        hosts = cast.create(population.hosts(), remembered);
         memories = state.map(file -> new Memories(file, hosts));
     }
 
-    private Stream<Player> players() {
+    private Stream<Player> drivers() {
         return hosts.stream()
-                .flatMap(host -> Stream.concat(Stream.of(host.player()), host.updater().stream()));
+                .flatMap(host -> Stream.concat(Stream.of(host.driver()), host.updater().stream()));
     }
 
     private void keep(Memories all) {
         all.write();
         if (!closed.get()) {
-            alarms.set(clock.instant().plus(Memories.INTERVAL), () -> keep(all));
+            scheduler.set(clock.instant().plus(Memories.INTERVAL), () -> keep(all));
         }
     }
 
@@ -78,8 +78,8 @@ public final class Simulation implements Stage, AutoCloseable {
     }
 
     @Override
-    public Alarms alarms() {
-        return alarms;
+    public Alarms scheduler() {
+        return scheduler;
     }
 
     @Override
@@ -93,8 +93,8 @@ public final class Simulation implements Stage, AutoCloseable {
     }
 
     @Override
-    public Notices notices() {
-        return notices;
+    public Notices connectionLog() {
+        return connectionLog;
     }
 
     @Override
@@ -108,13 +108,13 @@ public final class Simulation implements Stage, AutoCloseable {
     }
 
     @Override
-    public void connectAfter(Player player, Duration delay) {
-        alarms.set(clock.instant().plus(delay), () -> turns.take(() -> connect(player)));
+    public void connectAfter(Player driver, Duration delay) {
+        scheduler.set(clock.instant().plus(delay), () -> turns.take(() -> connect(driver)));
     }
 
-    private void connect(Player player) {
+    private void connect(Player driver) {
         if (!closed.get()) {
-            player.connect();
+            driver.connect();
         }
     }
 
@@ -189,7 +189,7 @@ public final class Simulation implements Stage, AutoCloseable {
             case CLONE -> {
                 Player copy = cast.copy(host.host());
                 connectAfter(copy, Duration.ZERO);
-                alarms.set(clock.instant().plus(fault.duration()), copy::retire);
+                scheduler.set(clock.instant().plus(fault.duration()), copy::retire);
             }
         }
     }
@@ -205,12 +205,12 @@ public final class Simulation implements Stage, AutoCloseable {
             return;
         }
         memories.ifPresent(Memories::write);
-        List<Player> all = players().toList();
+        List<Player> all = drivers().toList();
         Duration patience = GOODBYE.plusMillis(all.size());
         CountDownLatch goodbyes = new CountDownLatch(all.size());
-        all.forEach(player ->
+        all.forEach(driver ->
                 Thread.startVirtualThread(() -> {
-                    player.stop();
+                    driver.stop();
                     goodbyes.countDown();
                 }));
         try {
@@ -219,6 +219,6 @@ public final class Simulation implements Stage, AutoCloseable {
             Thread.currentThread().interrupt();
         }
         dialer.close(patience);
-        alarms.close();
+        scheduler.close();
     }
 }

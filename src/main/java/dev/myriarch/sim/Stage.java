@@ -3,23 +3,23 @@ package dev.myriarch.sim;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** What all players share. */
+/** The clock, scheduler, dialer and metrics that every {@link Player} of a simulation shares. */
 interface Stage {
     InstantSource clock();
 
-    Alarms alarms();
+    Alarms scheduler();
 
     Wire.Dialer dialer();
 
     SimMetrics metrics();
 
-    Notices notices();
+    Notices connectionLog();
 
     Downloads downloads();
 
-    /** By chance, from 0 to 1. */
+    /** A random number from 0 to 1. */
     double chance();
 
-    /** Lets a player connect, not before this time and when it is its turn. */
-    void connectAfter(Player player, Duration delay);
+    /** Connects a driver after this delay, once the connection rate limit allows it. */
+    void connectAfter(Player driver, Duration delay);
 }

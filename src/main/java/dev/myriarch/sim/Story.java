@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Plays a scenario on a simulation, and looks whether what is expected becomes true. */
+/** Runs a scenario on a simulation and checks its expectations against the server's API. */
 public final class Story {
     private static final Logger LOG = System.getLogger(Story.class.getName());
     private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(500);
@@ -31,7 +31,7 @@ public final class Story {
     }
 
     /** Blocks until it is over; returns what was expected and did not happen. */
-    public List<String> play() throws InterruptedException {
+    public List<String> run() throws InterruptedException {
         if (!scenario.description().isEmpty()) {
             LOG.log(Level.INFO, scenario.description().strip());
         }
@@ -49,7 +49,7 @@ public final class Story {
             if (step.action() instanceof Scenario.Action.Stop) {
                 break;
             }
-            play(step.at(), step.action());
+            perform(step.at(), step.action());
             if (step.expectation().isPresent()) {
                 unmet.addAll(check(step.at(), step.expectation().get()));
             }
@@ -83,7 +83,7 @@ public final class Story {
         return found;
     }
 
-    private void play(Duration at, Scenario.Action action) {
+    private void perform(Duration at, Scenario.Action action) {
         switch (action) {
             case Scenario.Action.Break(Selection hosts, Fault fault) ->
                     tell(at, fault.kind().text(), simulation.fault(hosts, fault));

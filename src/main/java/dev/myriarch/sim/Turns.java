@@ -7,7 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 
-/** Spreads connections over time, except when everybody comes at once on purpose. Thread-safe. */
+/** Limits the rate of new connections, except during a deliberate reconnect storm. Thread-safe. */
 final class Turns {
     private final InstantSource clock;
     private final BiConsumer<Instant, Runnable> alarms;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A connection of one agent. */
+/** The OpAMP connection of one simulated agent, over WebSocket or HTTP polling. */
 interface Wire {
     /**
      * Sends a message in protobuf; blocks until it is handed over.

@@ -111,7 +111,7 @@ class SimulationScenarioTest {
                         simulation,
                         target(server, "ws", server.enrollmentToken()),
                         Optional.of(new Secret(apiToken)))
-                .play();
+                .run();
     }
 
     private static Simulation start(DevServer server, String token) throws Exception {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What somebody is going to do, in the order of time. Small: a host has a handful of plans at most,
- * and none while nothing happens. Confined to its owner.
+ * The steps that a simulated process has scheduled, in time order. It is a plain list, because a
+ * host has a few at most and none while idle. Confined to its owner.
  */
 final class Agenda<S> {
     record Plan<S>(Instant at, S step) {}

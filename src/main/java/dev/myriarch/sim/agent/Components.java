@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The component types that collectors contain, and how they report them. Thread-safe. */
+/**
+ * The component types that simulated collectors contain, and the OpAMP message that reports them.
+ * Thread-safe.
+ */
 public final class Components {
     /** Sections of a configuration; those of the report have the same names. */
     public static final List<String> KINDS =

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How a host describes itself. Made when it is asked for, because it is larger than the host. */
+/**
+ * Builds the OpAMP agent description of a host. It is built on demand, because it takes more memory
+ * than the {@link Host}.
+ */
 final class Description {
     private static final String SERVICE_NAME = "otelcol-contrib";
 

@@ -3,8 +3,8 @@ package dev.myriarch.sim.agent;
 import java.util.UUID;
 
 /**
- * Chance that repeats itself: the same seed, host and subject always give the same number, whatever
- * else happens meanwhile.
+ * Reproducible random numbers: the same seed, host and subject always give the same number,
+ * regardless of the order of calls.
  */
 public record Dice(long seed) {
     /**

@@ -3,7 +3,10 @@ package dev.myriarch.sim.agent;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.DownloadableFile;
 
-/** What an agent wants to happen, in this order. */
+/**
+ * A side effect that a simulated agent requests. The caller runs effects in the order in which they
+ * are returned.
+ */
 public sealed interface Effect {
     record Send(AgentToServer message) implements Effect {}
 

@@ -3,9 +3,9 @@ package dev.myriarch.sim.agent;
 import dev.myriarch.opamp.proto.RemoteConfigStatuses;
 
 /**
- * What a supervisor has in its storage folder.
+ * What a supervisor keeps in its storage directory.
  *
- * @param config that it was offered last
+ * @param config the last offered configuration
  * @param error why it failed; empty when it did not
  * @param version of the collector
  */

@@ -4,12 +4,12 @@ import dev.myriarch.base.GoDuration;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How long something takes: between two durations, both included. */
+/** A range of durations, with both ends included. */
 public record Span(Duration least, Duration most) {
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration MAX_DURATION = Duration.ofDays(1);
 
     public Span {
-        if (least.isNegative() || most.compareTo(least) < 0 || most.compareTo(LONGEST) > 0) {
+        if (least.isNegative() || most.compareTo(least) < 0 || most.compareTo(MAX_DURATION) > 0) {
             throw new IllegalArgumentException("not between 0s and 24h, or the range is reversed");
         }
     }

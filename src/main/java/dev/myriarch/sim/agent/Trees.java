@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Merges configuration trees, as a supervisor does. */
+/** Merges and reads configuration trees, with the merge rules of the supervisor. */
 final class Trees {
     private Trees() {}
 

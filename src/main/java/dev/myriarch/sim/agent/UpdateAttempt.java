@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One attempt to update a collector, as an updater tells it in its health. Confined to its updater.
+ * One attempt to update a collector, as a simulated updater reports it in its health. Confined to
+ * its updater.
  */
 final class UpdateAttempt {
     /** What happens on the host, in this order; the last one only after a failure. */

@@ -3,7 +3,10 @@ package dev.myriarch.sim.torture;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.sim.torture.RawPeer.Heard;
 
-/** What answers say about cases that ask for nothing special. */
+/**
+ * The pass or fail rules that several cases share: the server must accept a message, or must reject
+ * it.
+ */
 final class Answers {
     private Answers() {}
 

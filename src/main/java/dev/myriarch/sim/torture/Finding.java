@@ -3,7 +3,7 @@ package dev.myriarch.sim.torture;
 import java.util.Locale;
 
 /**
- * What came of a case.
+ * The outcome of one torture case.
  *
  * @param did what the server did, in a few words
  */

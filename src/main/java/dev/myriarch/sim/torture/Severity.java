@@ -2,7 +2,7 @@ package dev.myriarch.sim.torture;
 
 import java.util.Locale;
 
-/** What it means for a fleet when a server fails a case. */
+/** The impact on a fleet when a server fails a torture case. */
 enum Severity {
     /** One agent can take down or mislead others. */
     HIGH,

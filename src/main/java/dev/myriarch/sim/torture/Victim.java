@@ -17,10 +17,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The server, with what every case needs of it.
+ * The server that the cases run against, with the helpers that they share.
  *
- * @param maxMessageBytes the largest message that it says it takes
- * @param crowd how many agents come at once
+ * @param maxMessageBytes the largest message that the server claims to accept
+ * @param crowd the number of agents that connect at once
  */
 record Victim(Target target, int maxMessageBytes, int crowd) {
     private static final long CAPABILITIES =
