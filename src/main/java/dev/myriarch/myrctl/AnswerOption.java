@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --output} of commands that answer in one of a few forms. */
+/** The {@code --output} option of commands that print their result in one of a few formats. */
 final class AnswerOption {
     @Option(
             names = {"-o", "--output"},

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Answers of a server as commands print them. */
+/**
+ * Formats server responses for output: as versioned JSON for scripts, or as text without control
+ * characters for terminals.
+ */
 final class Answers {
     /** Commands of terminals, ends of lines, and what turns the direction of the text after it. */
     private static final Pattern STEERING =

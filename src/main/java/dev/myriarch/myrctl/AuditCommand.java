@@ -19,7 +19,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Checks an export of the audit log, without a server and its database. */
+/**
+ * {@code myrctl audit verify}: verifies the hash chain of an exported audit log, without a server
+ * or database.
+ */
 @Command(
         name = "audit",
         description = {

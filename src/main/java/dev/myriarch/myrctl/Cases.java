@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Sorts what a validation found by the object, or the file, that it is about. Immutable. */
+/** Groups the issues of a validation into report cases, one for each object or file. Immutable. */
 final class Cases {
     private final Report.Source source;
     private final SnapshotValidator.Result result;

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * {@code myrctl rollout check}: asks once what the checks of a policy ask, as the server does, from
- * this host and with its environment.
+ * {@code myrctl rollout check}: runs the checks of a policy once, as the server does, but from this
+ * host and with its environment.
  */
 final class CheckOnce {
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code myrctl get} lists, with the columns of its tables. */
+/** The resources that {@code myrctl get} lists, each with its API operation and table columns. */
 enum Columns {
     AGENTS(
             Operation.LIST_AGENTS,

@@ -6,9 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** Asks for confirmation before a command changes many hosts. */
+/**
+ * Prompts for confirmation before a command changes many hosts. {@code --yes} skips the prompt and
+ * is required without a terminal.
+ */
 final class Consent {
-    private static final int LONGEST_ANSWER = 100;
+    private static final int MAX_ANSWER_LENGTH = 100;
 
     @Option(
             names = {"-y", "--yes"},
@@ -35,7 +38,7 @@ final class Consent {
     }
 
     private static String line(Surroundings surroundings) {
-        byte[] typed = new byte[LONGEST_ANSWER];
+        byte[] typed = new byte[MAX_ANSWER_LENGTH];
         int length = 0;
         try {
             for (int next = surroundings.in().read();

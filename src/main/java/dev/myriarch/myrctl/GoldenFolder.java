@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The expected renderings of a repository: {@code samples/golden/<sample>.yaml}. Below {@code
- * samples} only agents are read as objects, so these files are none.
+ * samples} only agents are parsed as objects, so validation ignores these files.
  */
 record GoldenFolder(Path folder) {
     private static final String ENDING = ".yaml";

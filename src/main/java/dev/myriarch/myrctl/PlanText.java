@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A plan as people read it: first what is lost, then fleet by fleet what changes and how. */
+/**
+ * Formats a plan as text or Markdown: first the warnings about what is lost, then the changes of
+ * each fleet.
+ */
 final class PlanText {
     private static final int SHORT_REVISION = 12;
     private static final String LEFT_OUT =

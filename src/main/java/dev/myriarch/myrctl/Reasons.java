@@ -6,7 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 
-/** Says in words why a file could not be read or written. */
+/** Turns an I/O exception into a short reason for an error message that already names the file. */
 final class Reasons {
     private Reasons() {}
 

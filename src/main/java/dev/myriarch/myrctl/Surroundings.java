@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a command knows of the process it runs in, so that tests can run it in theirs.
+ * The streams, working directory and environment of the process, passed to each command so that
+ * tests can run it in-process.
  *
- * @param out results
- * @param err problems with the call, and remarks
- * @param in what is piped into the command
- * @param hasPerson whether somebody reads {@code err} and answers on {@code in}
- * @param folder relative paths begin here
+ * @param out for results
+ * @param err for usage errors and remarks
+ * @param in standard input
+ * @param hasPerson whether a user reads {@code err} and types on {@code in}
+ * @param folder the working directory, against which relative paths are resolved
  */
 record Surroundings(
         PrintWriter out,

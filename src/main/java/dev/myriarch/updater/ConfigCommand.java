@@ -20,7 +20,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Looks at settings without starting anything. */
+/**
+ * {@code myriarch-updater config}: validates and prints the settings without starting the service.
+ */
 @Command(
         name = "config",
         description = "Checks and shows the settings.",

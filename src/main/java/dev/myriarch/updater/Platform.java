@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The machine and the program that runs on it. */
+/**
+ * What depends on the operating system and the packaging: the default settings file, and the
+ * command line that starts this program as a child process.
+ */
 final class Platform {
     static final boolean IS_WINDOWS = File.separatorChar == '\\';
 

@@ -4,7 +4,7 @@ import dev.myriarch.config.SecretFile;
 import dev.myriarch.updater.settings.ServerAccess;
 import dev.myriarch.websocket.WebSocketClient;
 
-/** Says why there is no connection, and what helps. */
+/** Turns a failed connection attempt into a log message with the cause and the fix. */
 final class Refusals {
     private Refusals() {}
 

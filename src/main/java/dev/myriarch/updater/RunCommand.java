@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** The service of a host. */
+/** {@code myriarch-updater run}: runs the updater as the service of a host until it is stopped. */
 @Command(
         name = "run",
         description = "Runs as a service until stopped.",

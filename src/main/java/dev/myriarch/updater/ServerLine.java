@@ -25,19 +25,19 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /**
- * One connection to the server: OpAMP over a WebSocket. Token and certificates are read for each
- * anew, so that new ones need no restart, and nothing of them is kept while there is none.
+ * One OpAMP connection to the server over a WebSocket. The token and certificates are read for each
+ * connection, so rotating them needs no restart and they are not held in memory while disconnected.
  */
 final class ServerLine implements AutoCloseable {
     /** An offer has some ten kilobytes. */
-    private static final int LARGEST_MESSAGE = 1 << 20;
+    private static final int MAX_MESSAGE = 1 << 20;
 
     /** The server answers heartbeats; only one that is silent is asked whether it is there. */
     private static final WebSocketClientOptions OPTIONS =
             new WebSocketClientOptions(
                     Duration.ofSeconds(30),
                     new WebSocketOptions(
-                            LARGEST_MESSAGE,
+                            MAX_MESSAGE,
                             Duration.ofSeconds(75),
                             Duration.ofSeconds(20),
                             Duration.ofSeconds(10),

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A part of a configuration as somebody wrote it, with the comments at it. Immutable. */
+/**
+ * A node of an imported configuration as its author wrote it, with key order and comments.
+ * Immutable.
+ */
 sealed interface Part {
     /** A map in the order of the file. */
     record Group(Map<String, Noted> entries) implements Part {

@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A parameter of the blueprint that is made.
+ * A parameter of the generated blueprint, extracted from a value that differs between the imported
+ * configurations.
  *
- * @param place what it is for, in the configuration
- * @param values by the number of the configuration
+ * @param place its path in the configuration
+ * @param values by index of the configuration
  * @param all whether every configuration has a value
  */
 record Setting(String name, String place, Map<Integer, Value> values, boolean all) {

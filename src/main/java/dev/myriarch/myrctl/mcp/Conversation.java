@@ -16,9 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The Model Context Protocol with one assistant: a JSON-RPC message a line, answered one after the
- * other. There are tools and nothing else, and nothing is asked of the assistant. Confined to one
- * thread.
+ * A Model Context Protocol session with one client: one JSON-RPC message per line, handled in
+ * order. It offers only tools and sends no requests to the client. Confined to one thread.
  */
 public final class Conversation {
     /** With a handshake, the newest first. */

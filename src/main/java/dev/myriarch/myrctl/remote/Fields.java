@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Looks into answers. What a server of another version leaves out is an empty text. */
+/**
+ * Reads fields of API responses by path. A field that a server of another version omits reads as
+ * empty.
+ */
 public final class Fields {
     private Fields() {}
 

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * The REST API of one server. Every call has a bound in time and in the size of its answer, and no
- * redirect is followed: the token is for this server alone. Thread-safe.
+ * The client for the REST API of one server. Every request has a timeout and a response size limit.
+ * Redirects are not followed, because the token is for this server only. Thread-safe.
  */
 public final class Server implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(10);
@@ -40,8 +40,8 @@ public final class Server implements AutoCloseable {
     /** Of what looks at every agent. */
     private static final Duration LONG_ANSWER = Duration.ofMinutes(3);
 
-    private static final int MOST_BYTES = 32 * 1024 * 1024;
-    private static final JsonLimits LIMITS = JsonLimits.defaults().withMaximumBytes(MOST_BYTES);
+    private static final int MAX_BYTES = 32 * 1024 * 1024;
+    private static final JsonLimits LIMITS = JsonLimits.defaults().withMaximumBytes(MAX_BYTES);
 
     /** A server that refuses a larger body says so before it is sent, or nobody hears why. */
     private static final long ASK_BEFORE_BYTES = 512L * 1024;
@@ -50,7 +50,7 @@ public final class Server implements AutoCloseable {
     private static final int CAUSES = 10;
 
     private static final String MYRCTL = "myrctl";
-    private static final int LONGEST_NAME = 60;
+    private static final int MAX_NAME_LENGTH = 60;
 
     private final Access access;
     private final HttpClient client;
@@ -87,7 +87,7 @@ public final class Server implements AutoCloseable {
                 "%s (assistant %s)"
                         .formatted(
                                 MYRCTL,
-                                plain.substring(0, Math.min(plain.length(), LONGEST_NAME))));
+                                plain.substring(0, Math.min(plain.length(), MAX_NAME_LENGTH))));
     }
 
     /** One parameter of a query; a name may come several times. */
@@ -169,7 +169,7 @@ public final class Server implements AutoCloseable {
     private HttpResponse<byte[]> send(HttpRequest request) {
         try {
             return client.send(
-                    request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST_BYTES));
+                    request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
         } catch (IOException e) {
             throw new RemoteException(
                     Kind.UNREACHABLE,

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An updater between two events. Immutable.
+ * The state of the updater between two events. Immutable.
  *
- * @param startedAt of the process
- * @param facts what it says of itself and its host
- * @param untold what the server does not know yet
+ * @param startedAt start of the process
+ * @param facts what the updater reports about itself and its host
+ * @param untold the parts that have not been reported to the server yet
  */
 public record AgentState(
         Instant startedAt, Memory memory, HostFacts facts, Link link, Work work, Set<Part> untold) {

@@ -3,7 +3,10 @@ package dev.myriarch.updater.agent;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.updater.install.PackageOffer;
 
-/** What an updater wants to be done, in this order. */
+/**
+ * A side effect that {@link AgentDecider} requests. The caller runs effects in the order in which
+ * they are returned.
+ */
 public sealed interface Effect {
     /** Connects; an event tells what came of it. */
     record Dial() implements Effect {}

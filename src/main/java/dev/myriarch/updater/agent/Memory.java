@@ -12,11 +12,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What the agent has to know after a restart. The installer remembers its attempts itself.
+ * The state of the OpAMP agent that survives a restart. The installer stores its attempts
+ * separately.
  *
- * @param uid by which the server knows this updater
- * @param offered an offer that was taken up
- * @param installed hash of the package that runs; empty when it came from none
+ * @param uid the instance UID of this updater
+ * @param offered the offer that was accepted
+ * @param installed hash of the running package; empty when the collector did not come from a
+ *     package
  */
 public record Memory(UUID uid, Offered offered, ByteString installed) {
     private static final int FORMAT = 1;

@@ -7,9 +7,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Lets the system forget processes whose own parent is gone: it gives them to the first process of
- * the container, and they would fill its table. Children of Java are left to Java, which takes them
- * at once; whoever is still there at the second look is an orphan. Confined to one thread.
+ * Reaps orphaned zombie processes. The kernel reparents them to the first process of the container,
+ * where they would fill the process table. The JVM reaps its own children immediately, so a zombie
+ * that is seen in two consecutive checks is an orphan. Confined to one thread.
  */
 final class Orphans {
     private Set<Long> seen = Set.of();

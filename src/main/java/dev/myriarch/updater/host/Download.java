@@ -25,23 +25,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Loads an archive into a file, and goes on where it stopped when the connection breaks or the
- * program ends. The size is bounded, and the time in which nothing arrives; the whole time is not,
- * because archives are large and lines slow. A relay that the offer names is asked before the
- * server. Confined to one thread.
+ * Downloads an archive to a file, and resumes after a broken connection or a restart. The size and
+ * the idle time are limited; the total time is not, because archives are large and links can be
+ * slow. A relay that the offer names is tried before the server. Confined to one thread.
  */
 public final class Download {
     private static final Logger LOG = System.getLogger("dev.myriarch.updater");
 
     /** Also bounds how often a busy server is asked. */
-    private static final int MAXIMUM_TRIES = 10;
+    private static final int MAX_TRIES = 10;
 
-    private static final int MAXIMUM_REDIRECTS = 5;
+    private static final int MAX_REDIRECTS = 5;
 
     /** A bound that nobody reaches; {@link Idle} has the real one. */
     private static final Duration WHOLE_TIME = Duration.ofDays(7);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(60);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
 
     private final HttpCaller http;
     private final Disk disk;
@@ -138,7 +137,7 @@ public final class Download {
     }
 
     private void fetch(PackageOffer offer, Path file, DownloadMeter meter) throws IOException {
-        for (int tries = 1; tries <= MAXIMUM_TRIES; tries++) {
+        for (int tries = 1; tries <= MAX_TRIES; tries++) {
             long before = size(file);
             Idle idle = new Idle(rules.idleTimeout());
             End end;
@@ -158,7 +157,7 @@ public final class Download {
         }
         throw new IOException(
                 "the download failed after %d attempts: the server is busy, or the network is unreliable"
-                        .formatted(MAXIMUM_TRIES));
+                        .formatted(MAX_TRIES));
     }
 
     private End once(PackageOffer offer, Path file, Idle idle, DownloadMeter meter)
@@ -202,7 +201,7 @@ public final class Download {
             headers.put("Range", "bytes=%d-".formatted(have));
         }
         HttpCall.Limits limits = new HttpCall.Limits(WHOLE_TIME, rules.maxBytes(), 0);
-        for (int left = MAXIMUM_REDIRECTS; ; left--) {
+        for (int left = MAX_REDIRECTS; ; left--) {
             Optional<String> refusal = Urls.refusal(address, rules.allowedUrlPrefixes());
             if (refusal.isPresent()) {
                 throw new IOException(refusal.get());
@@ -293,7 +292,7 @@ public final class Download {
                         .filter(text -> text.matches("[0-9]{1,9}"))
                         .map(Long::parseLong)
                         .orElse(5L);
-        return Duration.ofSeconds(Math.min(seconds, LONGEST_PAUSE.toSeconds()));
+        return Duration.ofSeconds(Math.min(seconds, MAX_PAUSE.toSeconds()));
     }
 
     private static void pause(Duration time) throws IOException {

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * An inactivity timeout: work may take any time as long as it makes progress, and is ended after a
- * while without progress.
+ * An inactivity timeout: a task may take any time while it makes progress, and is interrupted when
+ * it makes none for the given duration.
  */
 public final class Idle {
     private final Duration limit;

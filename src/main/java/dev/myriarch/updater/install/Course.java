@@ -3,15 +3,16 @@ package dev.myriarch.updater.install;
 import java.util.Objects;
 
 /**
- * How an installation goes on: the order of its tasks, and where each failure leads to. Pure.
+ * The state machine of an installation: the order of its tasks and the transition after each
+ * failure. Pure.
  *
- * <p>Nothing that runs changes before {@link Task#STOP}: a failure until then ends the attempt.
- * Every later one leads back to the version before.
+ * <p>The running collector is untouched before {@link Task#STOP}, so a failure until then only ends
+ * the attempt. Every later failure rolls back to the previous version.
  *
- * @param task to do next
- * @param isRunning whether the offered version is the active one already
- * @param canGoBack whether there is a whole version to go back to
- * @param way where it leads
+ * @param task the next task
+ * @param isRunning whether the offered version is already the active one
+ * @param canGoBack whether an intact version exists to roll back to
+ * @param way the outcome that the installation is heading for
  */
 record Course(Task task, boolean isRunning, boolean canGoBack, Way way) {
     private static final String INTERRUPTED = "it was interrupted";

@@ -3,10 +3,7 @@ package dev.myriarch.updater.install;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * Whether an attempt may still be cancelled: until the service is stopped, and not from then on.
- * Thread-safe.
- */
+/** Lets an attempt be cancelled until the service is stopped, and not afterwards. Thread-safe. */
 final class Gate {
     private enum State {
         OPEN,

@@ -7,9 +7,9 @@ import java.time.InstantSource;
 import java.util.Objects;
 
 /**
- * What an installation works with.
+ * The settings of an installation and its access to the disk, service and clock of the host.
  *
- * @param stateDir where it remembers what it does
+ * @param stateDir the directory of the journal and the attempt history
  */
 public record Host(
         UpdateRules rules,

@@ -12,17 +12,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What outlives a restart beside the installed versions.
+ * The update attempts that are stored across restarts.
  *
- * @param attempt the latest one
- * @param failed packages that did not work, the latest first
+ * @param attempt the latest attempt
+ * @param failed packages that failed, the latest first
  */
 record Memory(Optional<Progress> attempt, List<FailedPackage> failed) {
     static final Memory EMPTY = new Memory(Optional.empty(), List.of());
     private static final int FORMAT = 1;
 
     /** A server has one package for a host; a few more cover its changes of mind. */
-    private static final int MAXIMUM_FAILED = 4;
+    private static final int MAX_FAILED = 4;
 
     Memory {
         Objects.requireNonNull(attempt, "attempt");
@@ -44,8 +44,7 @@ record Memory(Optional<Progress> attempt, List<FailedPackage> failed) {
     Memory withFailure(String sha256, Progress latest) {
         List<FailedPackage> all = new ArrayList<>(List.of(new FailedPackage(sha256, latest)));
         failed.stream().filter(each -> !each.sha256().equals(sha256)).forEach(all::add);
-        return new Memory(
-                Optional.of(latest), all.subList(0, Math.min(all.size(), MAXIMUM_FAILED)));
+        return new Memory(Optional.of(latest), all.subList(0, Math.min(all.size(), MAX_FAILED)));
     }
 
     /** The attempt that holds the package back, when it failed less than {@code backoff} ago. */

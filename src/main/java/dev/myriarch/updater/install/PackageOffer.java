@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A collector as a server offers it. Nothing in it has been checked: the installer judges it, so
- * that a bad offer is an attempt that failed for a reason that people see.
+ * A collector package as the server offers it, not yet validated. The installer validates it, so
+ * that a bad offer becomes a failed attempt with a reason that operators can see.
  *
  * @param version with a leading v, such as {@code v0.162.0}
  * @param url of the archive
@@ -16,7 +16,7 @@ import java.util.Objects;
  */
 public record PackageOffer(
         String version, String url, Map<String, Secret> headers, String sha256, String signature) {
-    private static final int MAXIMUM_VERSION = 128;
+    private static final int MAX_VERSION = 128;
 
     public PackageOffer {
         version = boundedVersion(version);
@@ -31,6 +31,6 @@ public record PackageOffer(
      * was cut is not valid, so it is never installed.
      */
     public static String boundedVersion(String offered) {
-        return Progress.cut(offered, MAXIMUM_VERSION);
+        return Progress.cut(offered, MAX_VERSION);
     }
 }

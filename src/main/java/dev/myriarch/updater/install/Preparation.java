@@ -3,7 +3,7 @@ package dev.myriarch.updater.install;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Downloads, verifies, unpacks and tries a collector; nothing that runs is touched. */
+/** Downloads, verifies, unpacks and test-runs a new collector without touching the running one. */
 public interface Preparation {
     /**
      * @param staging a folder that is not there yet, in which the program lies afterwards

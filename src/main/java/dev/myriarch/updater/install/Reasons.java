@@ -6,7 +6,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
-/** Says failures in words: those of files have only a path as their message. */
+/**
+ * Turns an I/O exception into a message with path and cause; the message of a file system exception
+ * is often only the path.
+ */
 public final class Reasons {
     private Reasons() {}
 

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Tells and writes down how attempts go on. That it cannot be written down stops nothing: it is
- * only for people. Confined to the thread that installs, but {@link #memory}.
+ * Publishes the progress of attempts to a listener and stores it. A failed write does not stop the
+ * installation, because the record is informational. Confined to the installing thread, except for
+ * {@link #memory}.
  */
 final class Report {
     static final String FILE = "attempts.json";

@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The small files that an installation remembers things in: JSON with the number of its format. A
- * format that is only extended keeps its number; fields that are not known are passed over.
+ * Reads and writes the small state files of the installer: JSON with a format number. A format that
+ * is only extended keeps its number; unknown fields are ignored.
  */
 final class Stored {
     /**
      * Holds a full {@link Memory} even if JSON needs six bytes for each character of its errors.
      */
-    private static final int MAXIMUM_BYTES = 256 * 1024;
+    private static final int MAX_BYTES = 256 * 1024;
 
     private Stored() {}
 
@@ -41,13 +41,13 @@ final class Stored {
      */
     static <T> Optional<T> read(Path file, Function<JsonObject, T> decoder) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            String text = new String(in.readNBytes(MAXIMUM_BYTES + 1), StandardCharsets.UTF_8);
+            String text = new String(in.readNBytes(MAX_BYTES + 1), StandardCharsets.UTF_8);
             return Optional.of(
                     decoder.apply(
                             JsonObject.ofStored(
                                     Json.read(
                                             text,
-                                            JsonLimits.defaults().withMaximumBytes(MAXIMUM_BYTES)),
+                                            JsonLimits.defaults().withMaximumBytes(MAX_BYTES)),
                                     file.toString())));
         } catch (NoSuchFileException e) {
             return Optional.empty();

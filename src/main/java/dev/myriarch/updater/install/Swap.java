@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Does the tasks of a {@link Course}, and tells which one is under way. Confined to one thread and
- * one attempt.
+ * Runs the tasks that a {@link Course} selects, and reports the current step. Confined to one
+ * thread and one attempt.
  */
 final class Swap {
     private static final Logger LOG = System.getLogger(Swap.class.getName());

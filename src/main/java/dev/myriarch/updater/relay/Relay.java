@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** A relay that takes connections: what the server offers it, it gives to the hosts of its site. */
+/**
+ * A running relay: caches the packages that the server offers it and serves them to the hosts of
+ * its site.
+ */
 public final class Relay implements AutoCloseable {
     private final RelayedArchives archives;
     private final Installer installer;

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Settings that are allowed and weaken a control; told at every start. */
+/**
+ * Finds settings that are valid but weaken a security control. The updater logs them at every
+ * start.
+ */
 public final class Weaknesses {
     private final List<Problem> found = new ArrayList<>();
 
