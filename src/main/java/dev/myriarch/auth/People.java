@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * What administrators do with people and their sessions. Every change is on all replicas at once,
- * and none happens without its audit event. Thread-safe.
+ * Administration of users and their sessions. Every change takes effect on all replicas immediately
+ * and is committed together with its audit event. Thread-safe.
  */
 public final class People {
     private final Transactions<Stores> transactions;

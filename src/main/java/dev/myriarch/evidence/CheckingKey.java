@@ -10,7 +10,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The public half of a {@link SigningKey}. */
+/** The public key that verifies the signatures of a {@link SigningKey}. */
 public record CheckingKey(PublicKey key) {
     private static final String LABEL = "PUBLIC KEY";
 

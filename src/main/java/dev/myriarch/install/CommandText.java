@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The text that a person copies to a host: a script that is always the same, and behind it the
- * values as arguments of their own. No value ever becomes part of the script.
+ * Builds the install command that a user copies to a host: a constant script, followed by the
+ * values as separate arguments. No value is ever interpolated into the script.
  */
 final class CommandText {
     /** A person puts the enrollment token here; the server does not know it. */

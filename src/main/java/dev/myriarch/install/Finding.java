@@ -3,7 +3,7 @@ package dev.myriarch.install;
 import java.util.Objects;
 
 /**
- * One thing that keeps a host from being installed.
+ * One reason why a host cannot be installed.
  *
  * @param code stable; installers and pages branch on it
  * @param path where in the request; may be empty

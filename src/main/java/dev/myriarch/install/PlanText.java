@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A plan as text that a shell can read: one {@code key=value} a line, every line ended by a line
- * feed. The installers read it by the same rules; {@link #parse} is the reference for them. The
- * order is that of the keys, and a reader insists on {@code format} alone to be the first.
+ * Writes and parses an install plan in a format that a shell can read: one {@code key=value} per
+ * line, each ended by a line feed. The installers parse it by the same rules; {@link #parse} is
+ * their reference. Lines are written in key order, but a reader only requires {@code format} to be
+ * first.
  */
 public final class PlanText {
     public static final int MOST_BYTES = 8 << 10;

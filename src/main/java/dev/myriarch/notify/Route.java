@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Which events a channel gets.
+ * Selects the events that a channel receives, by name and minimum severity.
  *
  * @param patterns names of events; one that ends with {@code *} stands for all that begin so.
  *     Empty: all events but {@link NotificationEvent#AUDIT_END}, which is for programs

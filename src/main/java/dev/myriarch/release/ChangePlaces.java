@@ -4,7 +4,7 @@ import dev.myriarch.release.ChangeImpact.Use;
 import java.util.Collection;
 import java.util.Map;
 
-/** Finds where Git has the settings of components that change. */
+/** Finds the file and line in Git that configure a component which a release changes. */
 @FunctionalInterface
 public interface ChangePlaces {
     /** What cannot be found is left out. */

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Remembers places as long as Git stays the same. Each takes a rendering, and everybody who may
- * read can ask for a release again and again. Thread-safe.
+ * Caches the results of a {@link ChangePlaces} until the applied revision changes. Each lookup
+ * costs a rendering, and any user with read access can request a release repeatedly. Thread-safe.
  */
 public final class KnownPlaces implements ChangePlaces {
-    private static final int MOST = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
 
     private final ChangePlaces finder;
     private final Supplier<Optional<String>> revision;
@@ -41,7 +41,7 @@ public final class KnownPlaces implements ChangePlaces {
     @Override
     public synchronized Map<Use, Place> of(Collection<Use> uses) {
         Optional<String> present = revision.get();
-        if (!present.equals(knownOf) || known.size() > MOST) {
+        if (!present.equals(knownOf) || known.size() > MAX_ENTRIES) {
             known.clear();
             knownOf = present;
         }

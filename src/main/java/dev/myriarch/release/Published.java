@@ -11,8 +11,8 @@ import java.util.Set;
 /**
  * A release as its source lists it: one tag, with the files of several distributions.
  *
- * @param url of the page for people
- * @param prerelease whether its authors call it that
+ * @param url of its web page
+ * @param prerelease whether its authors marked it as a pre-release
  */
 public record Published(
         Tag tag, boolean prerelease, Instant publishedAt, String url, List<File> files) {

@@ -2,7 +2,7 @@ package dev.myriarch.release;
 
 import java.time.Instant;
 
-/** Notes what people are to be told of releases. */
+/** Queues a notification about a release. */
 @FunctionalInterface
 public interface ReleaseNews {
     void add(Release release, Instant now);

@@ -2,7 +2,7 @@ package dev.myriarch.retention;
 
 import java.util.Locale;
 
-/** Data that is removed after a while, in the order in which it is. */
+/** The kinds of data that are deleted after a retention period, in the order of deletion. */
 public enum Kept {
     AGENT_EVENTS,
     AUDIT_EVENTS,

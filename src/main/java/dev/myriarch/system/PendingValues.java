@@ -12,15 +12,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An outbox. A message is stored together with the change that it announces and stays until it is
- * sent, so it outlives the replica that stored it. Thread-safe.
+ * A transactional outbox in the {@link KeyValueStore}. A message is stored together with the change
+ * that it announces and stays until it is sent, so it survives the replica that stored it.
+ * Thread-safe.
  */
 public final class PendingValues {
     /** Later, it helps nobody. */
     private static final Duration LIFETIME = Duration.ofDays(1);
 
     /** In one go; the rest follows. */
-    private static final int MOST = 100;
+    private static final int MAX_BATCH = 100;
 
     private static final String AT = "at";
 
@@ -53,7 +54,7 @@ public final class PendingValues {
 
     /** The oldest first. */
     public List<Pending> list() {
-        return values.list(prefix, MOST).entrySet().stream()
+        return values.list(prefix, MAX_BATCH).entrySet().stream()
                 .map(entry -> read(entry.getKey(), entry.getValue()))
                 .toList();
     }

@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Tells which replicas fell silent by nothing but whether their heartbeats change from one look to
- * the next. No clocks are compared, and time in which nobody could look does not count: neither a
- * clock that jumps nor a database that was away makes a replica look lost. Thread-safe.
+ * Detects lost replicas only by whether their heartbeats change between polls. It compares no
+ * clocks and does not count time in which no poll was possible, so neither a clock jump nor a
+ * database outage makes a replica appear lost. Thread-safe.
  */
 public final class SilenceWatch {
     private final Duration timeout;

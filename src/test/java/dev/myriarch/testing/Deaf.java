@@ -2,7 +2,7 @@ package dev.myriarch.testing;
 
 import java.util.concurrent.CountDownLatch;
 
-/** Work that hangs and ignores every interrupt, as a library may. */
+/** Blocks and ignores interrupts, as a hanging library call may. */
 public final class Deaf {
     private Deaf() {}
 

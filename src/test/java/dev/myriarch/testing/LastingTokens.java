@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** An authenticator with rules of a test, whose tokens do not end. */
+/** An agent authenticator whose rule the test supplies and whose tokens never expire. */
 public record LastingTokens(Function<Optional<String>, AgentAuthentication> rule)
         implements AgentAuthenticator {
     /** Lets everybody in, as this credential. */

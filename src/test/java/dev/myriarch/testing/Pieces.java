@@ -8,7 +8,10 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** Bytes that arrive in pieces, as those of a network do. Where they are cut must not matter. */
+/**
+ * Input that arrives in fragments, as from a network, to test that a parser's result does not
+ * depend on the fragment boundaries.
+ */
 public final class Pieces {
     private final byte[] bytes;
     private final IntSupplier sizes;

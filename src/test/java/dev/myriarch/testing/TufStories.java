@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The repositories of tuf_repositories.py, in which one authority replaces another. */
+/**
+ * Writes and serves the TUF repositories of tuf_repositories.py, in which one CA replaces another.
+ */
 public final class TufStories {
     private TufStories() {}
 

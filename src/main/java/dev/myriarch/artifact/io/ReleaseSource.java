@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where releases are: the release page, or a mirror with the same layout. It needs no trust,
- * because everything is checked here. Thread-safe.
+ * The site from which release files are downloaded: the release page, or a mirror with the same
+ * layout. It need not be trusted, because this server verifies every file. Thread-safe.
  */
 public final class ReleaseSource {
     private static final int REDIRECTS = 5;

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** People, and where they are signed in. Thread-safe. */
+/** REST handlers for users and their sessions. Thread-safe. */
 public final class PeopleHandlers {
     private static final String MANAGE = "users:manage";
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Refusals with the header that tells the client what to do. */
+/** Builds the 401 and 429 responses, each with the header that tells the client how to proceed. */
 final class Refusals {
     private Refusals() {}
 

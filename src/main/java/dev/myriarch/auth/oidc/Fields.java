@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An object that the provider wrote. A field of another type than the expected one is absent.
- * Immutable.
+ * A JSON object from the identity provider, such as its metadata or the claims of a token. A field
+ * of an unexpected type reads as absent. Immutable.
  */
 record Fields(Map<String, Value> entries) {
     /** Far above what providers write, also for users of ten thousand groups. */

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Lets hosts in that show an enrollment token in the header, always: everybody can reach these
- * routes. Guesses are counted by client address before any token is looked up. Thread-safe.
+ * Authenticates new hosts by the enrollment token in the request header. The token is always
+ * required, because these routes are reachable without a sign-in. Failures are rate-limited by
+ * client address before any token is looked up. Thread-safe.
  */
 public final class HostGate {
     private static final int FREE_FAILURES = 30;

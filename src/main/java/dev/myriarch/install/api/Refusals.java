@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Refusals as answers, and as the results that are counted. */
+/**
+ * Maps rejected install requests to problem responses, and the result of every request to a metric
+ * label.
+ */
 final class Refusals {
     /**
      * Findings that mean a malformed request. They share a count; every other finding has its own.

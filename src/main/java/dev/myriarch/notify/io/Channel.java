@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Somebody who is told of events.
+ * A webhook that receives notifications.
  *
- * @param url a secret: whoever has it can write to the channel; read anew for each message
- * @param key that messages are signed with
+ * @param url a secret, because it grants write access to the channel; read again for each message
+ * @param key signs the messages
  */
 public record Channel(
         String name,

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The results of requests with an idempotency key, shared by all replicas: {@code {request,
+ * Stores the results of requests with an idempotency key for all replicas: {@code {request,
  * startedAt}} while the first request runs, {@code {request, status, contentType, headers, body}}
- * when it is done. Housekeeping removes results older than {@link #REMEMBERED}. Thread-safe.
+ * when it has finished. Housekeeping deletes results older than {@link #REMEMBERED}. Thread-safe.
  */
 final class RememberedAnswers {
     static final Duration REMEMBERED = Duration.ofHours(24);
