@@ -286,9 +286,10 @@ final class PackageTable {
                 adapter("audit.pg", "audit", "db: its SQL"),
                 api("audit.api", "audit"),
                 core(
-                        "auth",
-                        "audit: logins are recorded",
-                        "system: what counts once is marked for all replicas"),
+                                "auth",
+                                "audit: logins are recorded",
+                                "system: what counts once is marked for all replicas")
+                        .with("org.bouncycastle"),
                 adapter("auth.pg", "auth", "db: its SQL"),
                 api("auth.api", "auth"),
                 core("live"),

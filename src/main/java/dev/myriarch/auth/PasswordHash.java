@@ -5,7 +5,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * A password that can be compared and not read. New ones are made with {@link Pbkdf2}; those that
- * other programs made with {@link Bcrypt} are understood. Immutable.
+ * other programs made with bcrypt ({@link BcryptHash}) are understood. Immutable.
  */
 public final class PasswordHash {
     private static final int MOST_CHARACTERS = 1024;
@@ -34,7 +34,8 @@ public final class PasswordHash {
      * @throws IllegalArgumentException with a message that does not repeat the text
      */
     public static PasswordHash parse(String text) {
-        return new PasswordHash(text.startsWith("$2") ? Bcrypt.parse(text) : Pbkdf2.parse(text));
+        return new PasswordHash(
+                text.startsWith("$2") ? BcryptHash.parse(text) : Pbkdf2.parse(text));
     }
 
     /** Takes long on purpose, whatever the password is. */

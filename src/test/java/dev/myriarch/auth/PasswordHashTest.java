@@ -15,6 +15,8 @@ final class PasswordHashTest {
     private static final String KNOWN =
             "pbkdf2-sha256$100000$AAAAAAAAAAAAAAAAAAAAAA==$Yeg84jRJS3wxGcEXhWDb6MegXouWZF33BynGYFRE2x4=";
 
+    private static final String BCRYPT_SALT = "$2b$10$abcdefghijklmnopqrstuu";
+
     @Test
     void knownHashMatchesItsPasswordAndNoOther() {
         PasswordHash hash = PasswordHash.parse(KNOWN);
@@ -50,6 +52,44 @@ final class PasswordHashTest {
     }
 
     @Test
+    void bcryptCutsAPasswordInsideOfACharacter() {
+        PasswordHash hash = PasswordHash.parse(BCRYPT_SALT + "jDgmthxRgpN3kcQcHN9QYOXRt8IRxP2");
+        assertThat(hash.matches(new Secret("x".repeat(71) + "€"))).isTrue();
+        assertThat(hash.matches(new Secret("x".repeat(71) + "…"))).isTrue();
+        assertThat(hash.matches(new Secret("x".repeat(71) + "ä"))).isFalse();
+    }
+
+    @Test
+    void bcryptReadsPastANulCharacter() {
+        PasswordHash hash = PasswordHash.parse(BCRYPT_SALT + "YsGmOT11TopYY.rayY/4p3qJ/ZCzpZq");
+        assertThat(hash.matches(new Secret("a\0b"))).isTrue();
+        assertThat(hash.matches(new Secret("a\0c"))).isFalse();
+        assertThat(hash.matches(new Secret("a"))).isFalse();
+    }
+
+    @Test
+    void bcryptReadsAnUnpairedSurrogateAsAQuestionMark() {
+        PasswordHash hash = PasswordHash.parse(BCRYPT_SALT + "NBqX3nEWBerJ8GjTmMQmsoO/p3uqgtS");
+        assertThat(hash.matches(new Secret("a?b"))).isTrue();
+        assertThat(hash.matches(new Secret("a" + Character.MIN_HIGH_SURROGATE + "b"))).isTrue();
+    }
+
+    /** The canonical salt ends in "u", the canonical hash in "u". */
+    @ParameterizedTest
+    @CsvSource({
+        "$2a$10$abcdefghijklmnopqrstuu23JPZtHcGhwXSF41f93o/7vBdDut3Xu, true",
+        "$2b$10$abcdefghijklmnopqrstu923JPZtHcGhwXSF41f93o/7vBdDut3Xu, true",
+        "$2y$10$abcdefghijklmnopqrstuu23JPZtHcGhwXSF41f93o/7vBdDut3Xx, true",
+        "$2b$10$abcdefghijklmnopqrstut23JPZtHcGhwXSF41f93o/7vBdDut3Xu, false",
+        "$2b$10$abcdefghijklmnopqrstuu23JPZtHcGhwXSF41f93o/7vBdDut3Xy, false",
+    })
+    void bcryptIgnoresThePrefixLetterAndThePaddingBits(String text, boolean matches) {
+        PasswordHash hash = PasswordHash.parse(text);
+        assertThat(hash.matches(new Secret("correct horse"))).isEqualTo(matches);
+        assertThat(hash.text()).isEqualTo(text);
+    }
+
+    @Test
     void newHashIsReadBackAndHasItsOwnSalt() {
         Random random = new Random(1);
         PasswordHash hash = PasswordHash.create(new Secret("pässwörd €"), random);
@@ -65,6 +105,7 @@ final class PasswordHashTest {
                 "hunter2",
                 "$2b$10$hunter2",
                 "$2b$09$abcdefghijklmnopqrstuu23JPZtHcGhwXSF41f93o/7vBdDut3Xu",
+                "$2x$10$abcdefghijklmnopqrstuu23JPZtHcGhwXSF41f93o/7vBdDut3Xu",
                 "$2b$15$abcdefghijklmnopqrstuu23JPZtHcGhwXSF41f93o/7vBdDut3Xu",
                 "pbkdf2-sha256$099999$AAAAAAAAAAAAAAAAAAAAAA==$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=",
                 "pbkdf2-sha256$9999999$AAAAAAAAAAAAAAAAAAAAAA==$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=",
