@@ -46,24 +46,14 @@ public final class Myrctl {
     /** Runs one command and gives its exit code; never throws. */
     static int run(Surroundings surroundings, String... args) {
         try {
-            return ValidateCommand.ofUsual(surroundings, args)
-                    .map(command -> validate(surroundings, command))
-                    .orElseGet(() -> parseAndRun(surroundings, args));
+            return parseAndRun(surroundings, args);
         } catch (VirtualMachineError e) {
             surroundings.err().println("myrctl: out of memory or stack (%s)".formatted(e));
             return CommandException.TROUBLE;
         }
     }
 
-    private static int validate(Surroundings surroundings, ValidateCommand command) {
-        try {
-            return command.call();
-        } catch (RuntimeException problem) {
-            return failed(surroundings, problem);
-        }
-    }
-
-    static int parseAndRun(Surroundings surroundings, String... args) {
+    private static int parseAndRun(Surroundings surroundings, String... args) {
         CommandLine commandLine = with(wanted(List.of(args)), surroundings);
         // Settings reach only those subcommands that are there already.
         commandLine

@@ -25,10 +25,6 @@ final class OutputOption {
     /** A report that somebody wants; without a file it goes to the standard output. */
     private record Target(ReportFormat format, Optional<Path> file) {}
 
-    void add(String output) {
-        outputs.add(output);
-    }
-
     /** Throws when the option does not make sense, before any work is done. */
     void check() {
         targets();

@@ -29,10 +29,6 @@ final class RepositoryOptions {
                             + " output of \"otelcol components\", or a map of kinds to lists of types.")
     private @Nullable Path components;
 
-    void setFolder(Path folder) {
-        this.folder = folder;
-    }
-
     Repository read(Surroundings surroundings) {
         return Repository.read(surroundings, folder(surroundings), components(surroundings));
     }

@@ -1,13 +1,7 @@
 package dev.myriarch.myrctl;
 
 import dev.myriarch.myrctl.report.Report;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,39 +27,6 @@ final class ValidateCommand implements Callable<Integer> {
 
     ValidateCommand(Surroundings surroundings) {
         this.surroundings = surroundings;
-    }
-
-    /**
-     * Reads the command lines that hooks and CI run at every commit: picocli would take a quarter
-     * of their time.
-     *
-     * @return empty for all others and for mistakes, which are left to picocli
-     */
-    static Optional<ValidateCommand> ofUsual(Surroundings surroundings, String... args) {
-        Deque<String> words = new ArrayDeque<>(List.of(args));
-        if (!"validate".equals(words.poll())) {
-            return Optional.empty();
-        }
-        ValidateCommand command = new ValidateCommand(surroundings);
-        boolean hasFolder = false;
-        while (!words.isEmpty()) {
-            String word = words.remove();
-            if (word.equals("--strict") && !command.strict) {
-                command.strict = true;
-            } else if ((word.equals("--output") || word.equals("-o")) && isPlain(words.peek())) {
-                command.output.add(words.remove());
-            } else if (isPlain(word) && !hasFolder) {
-                command.repository.setFolder(Path.of(word));
-                hasFolder = true;
-            } else {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(command);
-    }
-
-    private static boolean isPlain(@Nullable String word) {
-        return word != null && word.matches("[\\w./][\\w./=-]*");
     }
 
     @Override

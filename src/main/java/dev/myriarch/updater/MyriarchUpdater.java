@@ -41,18 +41,12 @@ public final class MyriarchUpdater {
         if (Platform.IS_WINDOWS && isService(args) && isServed(Path.of(args[2]))) {
             ending.exit(0);
         }
-        int exitCode =
-                isService(args)
-                        ? serve(Path.of(args[2]), ending::onSignal)
-                        : commandLine(ending).execute(args);
+        int exitCode = commandLine(ending).execute(args);
         System.out.flush();
         ending.exit(exitCode);
     }
 
-    /**
-     * The words of the service units: what reads other command lines would stay in memory for all
-     * the months in which the service rests.
-     */
+    /** The arguments with which install-windows.ps1 registers the service. */
     private static boolean isService(String[] args) {
         return args.length == 3 && args[0].equals("run") && args[1].equals("--config");
     }

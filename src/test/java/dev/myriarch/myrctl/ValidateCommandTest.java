@@ -171,6 +171,13 @@ final class ValidateCommandTest {
                 .contains("receiver \"nop\"");
     }
 
+    @Test
+    void aMisspeltChoiceGetsAHint() {
+        CommandRun.object(folder, "e.yaml", "Executor", "e", "type: webhok");
+
+        assertThat(CommandRun.in(folder, "validate").out()).contains("did you mean webhook?");
+    }
+
     private String gitlab() {
         return CommandRun.in(folder, "validate", "config", "--output", "gitlab").out();
     }
