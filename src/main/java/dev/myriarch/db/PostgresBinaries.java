@@ -217,7 +217,19 @@ record PostgresBinaries(Path folder, int majorVersion) {
     }
 
     private static void unpackXz(InputStream compressed, Path folder) throws IOException {
-        TarReader.unpack(
-                new BufferedInputStream(new XZInputStream(compressed, XZ_MEMORY_KIB)), folder);
+        TarReader.unpack(new BufferedInputStream(Xz.decompress(compressed)), folder);
+    }
+
+    /**
+     * A class of its own, so that a start that unpacks nothing loads no class of the xz jar. The
+     * server's AOT cache must not contain one: the jar is sealed, and a cached class seals its
+     * package to the path of the jar on the build machine.
+     */
+    private static final class Xz {
+        private Xz() {}
+
+        static InputStream decompress(InputStream compressed) throws IOException {
+            return new XZInputStream(compressed, XZ_MEMORY_KIB);
+        }
     }
 }
