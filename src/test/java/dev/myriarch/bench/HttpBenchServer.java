@@ -1,6 +1,5 @@
 package dev.myriarch.bench;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiResponse;
@@ -29,12 +28,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 
 /**
- * A server that scripts/bench/http measures, in a process of its own: answers a small GET, and ours
- * also takes WebSockets. Prints its port, then answers each line that it reads with its {@link
- * Memory}; ends with its input.
+ * The server that scripts/bench/websockets and scripts/bench/artifacts measure, in a process of its
+ * own. Prints its port, then answers each input line with its {@link Memory}, and exits at the end
+ * of its input.
  */
 public final class HttpBenchServer {
     static final String PATH = "/api/v1/status";
@@ -43,14 +41,12 @@ public final class HttpBenchServer {
     private HttpBenchServer() {}
 
     /**
-     * @param args {@code ours} or {@code jdk} and the body of the answer, or {@code sockets}, or
-     *     {@code tls-sockets} and the folder for its certificate, or {@code file} and one to serve
+     * @param args {@code sockets}, {@code tls-sockets} and a directory for the certificate, or
+     *     {@code file} and the file to serve
      */
     public static void main(String[] args) throws Exception {
         HttpServer server =
                 switch (args[0]) {
-                    case "ours" -> small(ours(Optional.empty()), args[1]);
-                    case "jdk" -> small(jdk(), args[1]);
                     case "file" -> file(ours(Optional.empty()), Path.of(args[1]));
                     case "sockets" -> sockets(ours(Optional.empty()));
                     case "tls-sockets" ->
@@ -73,25 +69,6 @@ public final class HttpBenchServer {
 
     private static HttpServer ours(Optional<TlsIdentity> tls) throws IOException {
         return ThreadHttpServer.create(anyPort(), HttpLimits.defaults(), tls);
-    }
-
-    private static HttpServer jdk() throws IOException {
-        HttpServer server = HttpServer.create(anyPort(), 4096);
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        return server;
-    }
-
-    private static HttpServer small(HttpServer server, String text) {
-        byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        server.createContext(PATH, exchange -> answer(exchange, body));
-        return server;
-    }
-
-    private static void answer(HttpExchange exchange, byte[] body) throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(200, body.length);
-        exchange.getResponseBody().write(body);
-        exchange.close();
     }
 
     /** As artifacts are sent to hosts. */

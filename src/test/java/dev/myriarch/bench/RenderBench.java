@@ -27,8 +27,7 @@ import java.util.Set;
 
 /**
  * Renders the quickstart for many agents and prints, as one line of JSON, the renders per CPU
- * second of the whole process after a warm-up, and a hash over all configurations. Its counterpart
- * in Go, scripts/bench/render-bench, has the same agents and so the same hash. See
+ * second of the whole process after a warm-up, and a hash over all configurations. See
  * docs/develop/benchmarks.md.
  */
 public final class RenderBench {
@@ -66,7 +65,7 @@ public final class RenderBench {
         }
         bench.measure(limit);
         System.out.println(
-                "{\"program\":\"java\",\"agents\":%d,\"configurations\":%d,\"rendersPerCpuSecond\":%.0f,\"hash\":\"%s\"}"
+                "{\"agents\":%d,\"configurations\":%d,\"rendersPerCpuSecond\":%.0f,\"hash\":\"%s\"}"
                         .formatted(
                                 count,
                                 configurations.size(),
