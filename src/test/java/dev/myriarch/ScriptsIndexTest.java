@@ -1,0 +1,133 @@
+package dev.myriarch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The index of scripts is complete, references to scripts resolve, and the old paths work. */
+final class ScriptsIndexTest {
+    private static final Path SCRIPTS = Path.of("scripts");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
+    private static final Pattern REFERENCE =
+            Pattern.compile(
+                    "(?:(?<![\\w/$-])|\\$root/|\\$\\{project.basedir}/)(scripts/[\\w./-]*\\w)");
+
+    /** Not the changelog, which names the paths of earlier releases. */
+    private static final List<String> SEARCHED =
+            List.of(
+                    ".ci",
+                    ".github",
+                    "CONTRIBUTING.md",
+                    "README.md",
+                    "ROADMAP.md",
+                    "deploy",
+                    "docs",
+                    "examples",
+                    "pom.xml",
+                    "scripts",
+                    "src",
+                    "web/e2e",
+                    "web/src");
+
+    /** The manuals of releases 84f79b24 and 5a68ec60 tell users to run these. */
+    private static final Map<String, String> OLD_PATHS =
+            Map.of(
+                    "package-images", "package/images",
+                    "package-myrctl", "package/myrctl",
+                    "package-server", "package/server",
+                    "package-updater", "package/updater",
+                    "peers", "tools/peers",
+                    "scale", "bench/scale");
+
+    @Test
+    void theIndexHasOneRowForEachScript() throws IOException {
+        List<String> rows =
+                ROW.matcher(read(SCRIPTS.resolve("README.md")))
+                        .results()
+                        .map(row -> row.group(1))
+                        .toList();
+        List<String> scripts = new ArrayList<>();
+        for (Path file : files(SCRIPTS)) {
+            if (read(file).startsWith("#!") || file.toString().endsWith(".sh")) {
+                scripts.add(SCRIPTS.relativize(file).toString());
+            }
+        }
+
+        assertThat(rows)
+                .as("rows of scripts/README.md")
+                .containsExactlyInAnyOrderElementsOf(scripts);
+    }
+
+    @Test
+    void everyReferencedScriptExists() throws IOException {
+        List<String> missing = new ArrayList<>();
+        for (String root : SEARCHED) {
+            for (Path file : files(Path.of(root))) {
+                String text = read(file);
+                // The snapshots of releases never change.
+                if (text.contains("scripts/") && !file.startsWith("src/test/resources/released")) {
+                    REFERENCE
+                            .matcher(text)
+                            .results()
+                            .map(reference -> reference.group(1))
+                            .filter(path -> !exists(path))
+                            .forEach(path -> missing.add(file + ": " + path));
+                }
+            }
+        }
+
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void oldPathsRunTheCurrentScriptWithTheSameArguments(@TempDir Path temporary) throws Exception {
+        Path copy = Files.createDirectory(temporary.resolve("with space"));
+        for (Map.Entry<String, String> path : OLD_PATHS.entrySet()) {
+            assertThat(SCRIPTS.resolve(path.getValue())).isExecutable();
+            Path forwarder =
+                    Files.copy(
+                            SCRIPTS.resolve(path.getKey()),
+                            copy.resolve(path.getKey()),
+                            StandardCopyOption.COPY_ATTRIBUTES);
+            Path target = copy.resolve(path.getValue());
+            Files.createDirectories(target.resolveSibling(""));
+            Files.writeString(target, "#!/bin/sh\nprintf '[%s]' \"$@\"\nexit 7\n");
+            assertThat(target.toFile().setExecutable(true)).isTrue();
+
+            Process process =
+                    new ProcessBuilder(forwarder.toString(), "a b", "c")
+                            .redirectErrorStream(true)
+                            .start();
+
+            assertThat(process.getInputStream()).as(path.getKey()).hasContent("[a b][c]");
+            assertThat(process.waitFor()).as(path.getKey()).isEqualTo(7);
+        }
+    }
+
+    /** The installers and the UI have directories of the same name. */
+    private static boolean exists(String path) {
+        return Stream.of(".", "deploy", "web").anyMatch(base -> Files.exists(Path.of(base, path)));
+    }
+
+    private static List<Path> files(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    /** Latin-1 accepts binary files too. */
+    private static String read(Path file) throws IOException {
+        return Files.readString(file, StandardCharsets.ISO_8859_1);
+    }
+}
