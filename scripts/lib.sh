@@ -148,18 +148,6 @@ myrctl_flags() {
     -XX:-AOTCacheParallelRelocation -Dpicocli.disable.closures=true
 }
 
-# Prints where a copy of picocli is that an ahead-of-time cache can hold; src/build/java/StackMaps.java says why.
-cacheable_picocli() {
-  local all=("$root"/target/lib/picocli-*.jar) tool=$root/src/build/java/StackMaps.java
-  local copy=$root/target/cacheable/${all[0]##*/}
-  if ! [ "$copy" -nt "$tool" ]; then
-    mkdir -p "${copy%/*}"
-    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "${all[0]}" "$tool" "${all[0]}" "$copy.$$" >&2 || return
-    mv "$copy.$$" "$copy"
-  fi
-  echo "$copy"
-}
-
 # Leaves the security providers $2... to the Java below folder $1. For one that it lists but lacks, it would search
 # the jars at the first TLS connection, and load 600 classes of Bouncy Castle on the way.
 keep_providers() {

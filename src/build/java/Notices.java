@@ -33,7 +33,6 @@ public final class Notices {
             Its licences are in its folder runtime/legal, and its version is in runtime/release.
             Images also contain the GNU C Library (LGPL-2.1-or-later), unchanged, from the system that
             built them. /licenses/glibc in the image has its licence and names its source package.
-            The class files of picocli in the server and myrctl are changed: stack maps are added.
             """;
 
     /** One shipped component. */
