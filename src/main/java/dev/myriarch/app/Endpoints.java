@@ -68,8 +68,8 @@ final class Endpoints {
         mount(listener, "/", ui).addAll(forPeople);
         List<Filter> api = mount(listener, "/api", router(listener.memory(), auth, capabilities));
         api.addAll(forPeople);
-        api.add(ForeignPages.whereOursAsk());
-        mount(listener, settings.web().opampPath(), opamp).add(ForeignPages.whereNoneAsks());
+        api.add(ForeignPages.forBrowserEndpoints());
+        mount(listener, settings.web().opampPath(), opamp).add(ForeignPages.forAgentEndpoints());
         mountExactly(listener, "/healthz", PlainHandlers.health(), ui);
         Readiness readiness =
                 new Readiness(core.database(), core.cluster().connected(), System::nanoTime)

@@ -1,24 +1,25 @@
 package dev.myriarch.base;
 
 /**
- * Marks work that many threads do at about the same time, and that can spare some milliseconds.
- * Whatever serves such threads together may let the first one wait for the others.
+ * Marks the current thread's work as part of a burst, in a scoped value. Such work can tolerate a
+ * few milliseconds of delay, so a batcher further down the call stack may hold the first request
+ * until others arrive. Thread-safe.
  */
 public final class Crowd {
     private static final ScopedValue<Boolean> INSIDE = ScopedValue.newInstance();
 
     private Crowd() {}
 
-    /** Runs {@code work} as one of a crowd if there is one, and else as it is. */
-    public static void run(boolean isCrowded, Runnable work) {
-        if (isCrowded) {
+    /** Runs {@code work} inside the scope if {@code isBurst}, and outside it otherwise. */
+    public static void run(boolean isBurst, Runnable work) {
+        if (isBurst) {
             ScopedValue.where(INSIDE, true).run(work);
         } else {
             work.run();
         }
     }
 
-    public static boolean hasThisThread() {
+    public static boolean isActive() {
         return INSIDE.isBound();
     }
 }

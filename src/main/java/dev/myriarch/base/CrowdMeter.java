@@ -4,10 +4,13 @@ import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
-/** Tells whether so many come that it pays to serve them together. Thread-safe. */
+/**
+ * Detects a burst: at least 25 events in the current or the previous second. From that rate on,
+ * batching saves more than it delays. Thread-safe.
+ */
 public final class CrowdMeter {
-    /** So many within one second are a crowd. */
-    public static final int CROWD = 25;
+    /** Events per second from which there is a burst. */
+    public static final int THRESHOLD = 25;
 
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
@@ -30,12 +33,12 @@ public final class CrowdMeter {
         int _ = count(1);
     }
 
-    /** Whether a crowd came in this second or in the one before. */
-    public boolean isCrowded() {
-        return count(0) >= CROWD;
+    /** Whether there was a burst in this second or in the one before. */
+    public boolean isBurst() {
+        return count(0) >= THRESHOLD;
     }
 
-    private int count(int newcomers) {
+    private int count(int events) {
         lock.lock();
         try {
             long current = second();
@@ -44,7 +47,7 @@ public final class CrowdMeter {
                 inThisSecond = 0;
                 second = current;
             }
-            inThisSecond += newcomers;
+            inThisSecond += events;
             return Math.max(inThisSecond, inLastSecond);
         } finally {
             lock.unlock();

@@ -7,18 +7,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Lets a command finish its work when the process gets SIGINT or SIGTERM, and gives the process the
- * exit code of the command instead of that of the signal.
+ * Graceful shutdown of a command on SIGINT or SIGTERM: the command finishes its work within a
+ * timeout, and the process exits with the command's exit code instead of the signal's. Thread-safe.
  */
 public final class Ending {
-    private final Duration patience;
+    private final Duration timeout;
     private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
     /**
-     * @param patience how long a command may take to return after a signal
+     * @param timeout how long a command may take to return after a signal
      */
-    public Ending(Duration patience) {
-        this.patience = patience;
+    public Ending(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /** Calls {@code stop} on a signal, which must make the command return soon. */
@@ -37,7 +37,7 @@ public final class Ending {
 
     private int await() {
         try {
-            return exitCode.get(patience.toSeconds(), TimeUnit.SECONDS);
+            return exitCode.get(timeout.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 1;

@@ -5,9 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Does work on a thread of the system and waits for it. Such a thread shares its processor, while a
- * virtual one that computes keeps its carrier from all others. The fields of the log go along;
- * other scoped values and interrupts stay behind, so the work has to end by itself.
+ * Runs CPU-bound work on a platform thread and waits for the result. The operating system preempts
+ * a platform thread, whereas a virtual thread that computes blocks its carrier for all others. The
+ * {@link LogContext} is propagated; other scoped values and interrupts are not, so the work cannot
+ * be cancelled.
  */
 public final class OwnThread {
     private OwnThread() {}

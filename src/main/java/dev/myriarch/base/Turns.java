@@ -6,19 +6,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Lets few at a time do what may take many megabytes and keep a processor busy; others wait a
- * while. The work runs on its {@link OwnThread}. Thread-safe.
+ * Limits how many memory- and CPU-intensive tasks run at once. Further callers wait in arrival
+ * order and are rejected after a timeout. Each task runs through {@link OwnThread}. Thread-safe.
  */
 public final class Turns {
-    private final Semaphore free;
-    private final Duration patience;
+    private final Semaphore permits;
+    private final Duration acquireTimeout;
 
     /**
-     * @param patience how long somebody waits before they are told to come again
+     * @param acquireTimeout how long a caller waits for a permit
      */
-    public Turns(int atATime, Duration patience) {
-        this.free = new Semaphore(atATime, true);
-        this.patience = patience;
+    public Turns(int maxConcurrent, Duration acquireTimeout) {
+        this.permits = new Semaphore(maxConcurrent, true);
+        this.acquireTimeout = acquireTimeout;
     }
 
     /**
@@ -26,7 +26,7 @@ public final class Turns {
      */
     public <T> T take(Supplier<T> work) {
         try {
-            if (!free.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!permits.tryAcquire(acquireTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new MyriarchException(
                         ErrorCode.TOO_MANY_REQUESTS,
                         "others are looking at configurations; try again soon");
@@ -38,12 +38,12 @@ public final class Turns {
         try {
             return OwnThread.call("turn", work::get);
         } finally {
-            free.release();
+            permits.release();
         }
     }
 
-    /** How many wait for a turn. */
+    /** The number of callers that wait for a permit. */
     public int waiting() {
-        return free.getQueueLength();
+        return permits.getQueueLength();
     }
 }

@@ -3,13 +3,12 @@ package dev.myriarch.base;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps a process from living on half dead: with a port that nobody serves any more it would still
- * be called healthy, and could go on leading the others. Work that a server cannot do without, and
- * errors after which no thread can be trusted, end in the handler of uncaught errors; that of a
- * server ends the process.
+ * Passes the unplanned end of a critical thread, and fatal JVM errors, to the uncaught exception
+ * handler, which in a server ends the process. Otherwise a replica whose accept loop has died would
+ * still count as healthy and could remain the leader.
  */
 public final class Vital {
-    private static final int LONGEST_CHAIN = 20;
+    private static final int MAX_CAUSE_DEPTH = 20;
 
     private Vital() {}
 
@@ -66,7 +65,7 @@ public final class Vital {
      */
     public static boolean isFatal(Throwable failure) {
         Throwable at = failure;
-        for (int i = 0; at != null && i < LONGEST_CHAIN; i++) {
+        for (int i = 0; at != null && i < MAX_CAUSE_DEPTH; i++) {
             if (at instanceof VirtualMachineError && !(at instanceof StackOverflowError)) {
                 return true;
             }

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Collects problems, so that one run shows all of them. Confined to one thread. */
+/**
+ * Collects the problems found in settings, up to 100, so that one run reports them together.
+ * Confined to one thread.
+ */
 public final class Problems {
     /** A file that is something else altogether shall not fill the screen. */
-    private static final int MOST = 100;
+    private static final int MAX_PROBLEMS = 100;
 
     private final List<Problem> problems = new ArrayList<>();
 
@@ -20,7 +23,7 @@ public final class Problems {
     }
 
     void add(String path, Optional<Position> position, String message) {
-        if (problems.size() < MOST) {
+        if (problems.size() < MAX_PROBLEMS) {
             problems.add(new Problem(path, position, message));
         }
     }

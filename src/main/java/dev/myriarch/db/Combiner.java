@@ -16,22 +16,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers questions of many threads together. What is asked while a call is under way waits, and
- * the next call answers all of it. A call is made by one of those who wait for it, so there is no
- * thread to stop, and whoever is alone does not wait. A {@link Crowd} waits a moment for its
- * stragglers, or each of its steps would take several calls. Thread-safe and bounded.
+ * Batches the requests of many threads into one database call. Requests that arrive during a call
+ * are queued, and the next call serves them together. One of the waiting threads makes the call, so
+ * there is no background thread and a lone request does not wait. Inside a {@link Crowd} the caller
+ * waits a few milliseconds for more requests, because each step of a burst would otherwise take
+ * several calls. Thread-safe; the queue is limited.
  *
- * @param <Q> a question
- * @param <A> an answer
+ * @param <Q> a request
+ * @param <A> its result
  */
 public final class Combiner<Q, A> {
-    /** So many questions are worth a call, whoever else is on the way. */
+    /** So many requests are worth a call, whoever else is on the way. */
     static final int ENOUGH = 64;
 
-    /** A crowd is complete when nobody has come for so long. */
+    /** A burst is complete when nobody has come for so long. */
     private static final Duration LULL = Duration.ofMillis(4);
 
-    private static final int MOST_LULLS = 5;
+    private static final int MAX_LULLS = 5;
 
     private final Limits limits;
     private final Duration lull;
@@ -44,13 +45,13 @@ public final class Combiner<Q, A> {
     private volatile @Nullable Thread caller;
 
     /**
-     * @param waiting questions that may wait
-     * @param together questions that one call answers
-     * @param patience how long a question waits for its call
+     * @param waiting requests that may wait
+     * @param together requests that one call answers
+     * @param timeout how long a request waits for its call
      */
-    public record Limits(int waiting, int together, Duration patience) {}
+    public record Limits(int waiting, int together, Duration timeout) {}
 
-    /** The outcome of a question. */
+    /** The outcome of a request. */
     public sealed interface Outcome<A> {
         record Answered<A>(A answer) implements Outcome<A> {}
 
@@ -65,11 +66,11 @@ public final class Combiner<Q, A> {
         DONE
     }
 
-    /** A question and its thread. */
+    /** A request and its thread. */
     private static final class Waiting<Q, A> {
-        final Q question;
+        final Q request;
         final Thread thread = Thread.currentThread();
-        final boolean isHurried = !Crowd.hasThisThread();
+        final boolean isHurried = !Crowd.isActive();
         volatile Phase phase = Phase.QUEUED;
 
         /** Only the first in the queue sets a timer: the time of the others is over later. */
@@ -77,8 +78,8 @@ public final class Combiner<Q, A> {
 
         @Nullable Outcome<A> outcome;
 
-        Waiting(Q question) {
-            this.question = question;
+        Waiting(Q request) {
+            this.request = request;
         }
 
         void become(Phase next) {
@@ -88,9 +89,9 @@ public final class Combiner<Q, A> {
     }
 
     /**
-     * @param subject of a question: two questions about one are never in the same call, and are
+     * @param subject of a request: two requests about one are never in the same call, and are
      *     answered in the order in which they were asked
-     * @param call gives an outcome for each question, in their order; when it throws, all failed
+     * @param call gives an outcome for each request, in their order; when it throws, all failed
      */
     public Combiner(
             Limits limits, Function<Q, ?> subject, Function<List<Q>, List<Outcome<A>>> call) {
@@ -113,8 +114,8 @@ public final class Combiner<Q, A> {
      *
      * @throws DatabaseException also when too many wait or the time is over
      */
-    public A ask(Q question) {
-        Waiting<Q, A> own = new Waiting<>(question);
+    public A ask(Q request) {
+        Waiting<Q, A> own = new Waiting<>(request);
         if (caller == own.thread) {
             // Asked by a call: it would wait for itself.
             answer(List.of(own));
@@ -130,7 +131,7 @@ public final class Combiner<Q, A> {
         };
     }
 
-    /** Questions whose call has not begun. */
+    /** Requests whose call has not begun. */
     public int waiting() {
         lock.lock();
         try {
@@ -162,7 +163,7 @@ public final class Combiner<Q, A> {
     }
 
     private void follow(Waiting<Q, A> own) {
-        long end = System.nanoTime() + limits.patience().toNanos();
+        long end = System.nanoTime() + limits.timeout().toNanos();
         boolean interrupted = false;
         boolean taken = false;
         while (own.phase == Phase.QUEUED || own.phase == Phase.TAKEN) {
@@ -174,7 +175,7 @@ public final class Combiner<Q, A> {
                             interrupted
                                     ? "interrupted while waiting for the database"
                                     : "the database was busy for %d s"
-                                            .formatted(limits.patience().toSeconds()));
+                                            .formatted(limits.timeout().toSeconds()));
                 }
                 taken = true;
             }
@@ -218,13 +219,13 @@ public final class Combiner<Q, A> {
         }
     }
 
-    /** Waits while more of a crowd keep coming. */
+    /** Waits while more of a burst keep coming. */
     private void gather() {
         int seen = 0;
         for (int lulls = 0; ; lulls++) {
             lock.lock();
             try {
-                if (isComplete() || queue.size() == seen || lulls == MOST_LULLS) {
+                if (isComplete() || queue.size() == seen || lulls == MAX_LULLS) {
                     gatherer = null;
                     return;
                 }
@@ -245,7 +246,7 @@ public final class Combiner<Q, A> {
         return queue.size() >= Math.min(ENOUGH, limits.together());
     }
 
-    /** Makes one call, in which the own question is the first, and hands on. */
+    /** Makes one call, in which the own request is the first, and hands on. */
     private void lead(Waiting<Q, A> own) {
         if (!own.isHurried) {
             gather();
@@ -271,7 +272,7 @@ public final class Combiner<Q, A> {
     private void answer(List<Waiting<Q, A>> taken) {
         List<Outcome<A>> outcomes;
         try {
-            outcomes = call.apply(taken.stream().map(one -> one.question).toList());
+            outcomes = call.apply(taken.stream().map(one -> one.request).toList());
         } catch (RuntimeException e) {
             taken.forEach(one -> one.outcome = new Outcome.Failed<>(e));
             return;
@@ -289,7 +290,7 @@ public final class Combiner<Q, A> {
             Iterator<Waiting<Q, A>> all = queue.iterator();
             while (all.hasNext() && taken.size() < limits.together()) {
                 Waiting<Q, A> next = all.next();
-                if (subjects.add(subject.apply(next.question))) {
+                if (subjects.add(subject.apply(next.request))) {
                     next.phase = Phase.TAKEN;
                     taken.add(next);
                     all.remove();

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One of the rows that a statement takes as its only parameter, a JSON array. Starting a statement
- * costs PostgreSQL more than changing a row, so many rows in one statement take half the time. A
- * column that is not set is null. Not thread-safe.
+ * One row of a batch that a statement takes as its only parameter, a JSON array. Starting a
+ * statement costs PostgreSQL more than changing a row, so many rows in one statement take half the
+ * time. A column that is not set is null. Not thread-safe.
  */
 public final class GivenRow {
     private final UUID id;

@@ -12,30 +12,30 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Puts the writes of many callers into few transactions: what is to be written while a transaction
- * is under way is written together in the next one, and equal statements are one round trip. So
- * many agents that come at once wait for their turn, and not for a connection of the pool. The
- * transaction of a group that fails is repeated for each caller alone. Thread-safe.
+ * Group commit: writes that arrive during a transaction are committed together in the next one, and
+ * equal statements share a round trip. A burst of agents therefore queues here instead of
+ * exhausting the connection pool. When a group's transaction fails for a reason other than a lost
+ * connection, each caller's writes are retried separately. Thread-safe.
  *
- * <p>Everything else, and the writes of a thread that must write alone, go to the database as they
- * are.
+ * <p>All other statements, and the writes of a thread that must write alone, go directly to the
+ * underlying database.
  */
 public final class GroupedDatabase extends ForwardingDatabase {
     /** More than a replica has agents; each of them waits for one write at a time. */
-    private static final int MOST_WAITING = 20_000;
+    private static final int MAX_WAITING = 20_000;
 
-    private static final int MOST_TOGETHER = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int MAX_GROUP_SIZE = 100;
+    private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(30);
 
     /** For those of a group that timed out: each whose row is locked would hold up all again. */
     private static final String SHORT_WAIT = "SET LOCAL lock_timeout = '200ms'";
 
     private final Database database;
 
-    /** One transaction at a time: a second one splits each crowd, and doubles the round trips. */
+    /** One transaction at a time: a second one splits each burst, and doubles the round trips. */
     private final Combiner<Unit, int[]> groups =
             new Combiner<>(
-                    new Combiner.Limits(MOST_WAITING, MOST_TOGETHER, PATIENCE),
+                    new Combiner.Limits(MAX_WAITING, MAX_GROUP_SIZE, QUEUE_TIMEOUT),
                     Unit::about,
                     this::writeAll);
 

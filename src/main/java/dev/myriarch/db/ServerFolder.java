@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The folder of one local server, locked while it is open: {@code data} (of the server), {@code
- * password}, {@code server.log} and {@code lock}. Confined to one owner.
+ * The directory of one embedded PostgreSQL server, locked while it is open. It holds {@code data},
+ * {@code password}, {@code server.log} and {@code lock}. Confined to one owner.
  */
 final class ServerFolder implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ServerFolder.class.getName());
@@ -41,29 +41,29 @@ final class ServerFolder implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** A new folder below the folder for temporary files, where dead ones are swept. */
+    /** A new directory below the directory for temporary files, where dead ones are swept. */
     static Path newEphemeral() {
         Path parent = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
         try {
-            Path folder = Files.createTempDirectory(parent, EPHEMERAL_PREFIX);
-            FolderLock.sweepBeside(folder, EPHEMERAL_PREFIX, ServerFolder::hasNoServer);
+            Path directory = Files.createTempDirectory(parent, EPHEMERAL_PREFIX);
+            FolderLock.sweepBeside(directory, EPHEMERAL_PREFIX, ServerFolder::hasNoServer);
             return Files.setPosixFilePermissions(
-                    folder, PosixFilePermissions.fromString("rwx--x--x"));
+                    directory, PosixFilePermissions.fromString("rwx--x--x"));
         } catch (IOException e) {
             throw new EmbeddedPostgresException(
                     "cannot create a folder below %s: %s".formatted(parent, e), e);
         }
     }
 
-    private static boolean hasNoServer(Path folder) {
+    private static boolean hasNoServer(Path directory) {
         try {
-            return formerServer(folder.resolve("data")).isEmpty();
+            return formerServer(directory.resolve("data")).isEmpty();
         } catch (IOException unreadable) {
             return false;
         }
     }
 
-    /** Creates the folder where needed and locks it. */
+    /** Creates the directory where needed and locks it. */
     static ServerFolder open(Path path, LocalUser user, boolean ephemeral) {
         try {
             Files.createDirectories(path);

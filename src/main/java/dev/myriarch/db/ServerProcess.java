@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A server below a watchdog: a shell that waits for the end of its input and then stops the server,
- * so a JVM that is killed leaves no orphan. Closing stops the server and waits for it.
+ * The process of an embedded PostgreSQL server. It runs below a watchdog shell that stops it when
+ * the shell's standard input closes, so a killed JVM leaves no orphan. Closing stops the server and
+ * waits for it.
  */
 final class ServerProcess implements AutoCloseable {
     /**

@@ -10,8 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /**
- * Unpacks a tar stream into a new folder. Every path must stay inside it, links included, and the
- * bytes are bounded.
+ * Extracts a tar stream, read by {@link TarInput}, into a new directory. Every path and link target
+ * must stay inside the directory, and the size is limited to 1 GiB.
  */
 final class TarReader {
     private static final long MAX_BYTES = 1L << 30;
@@ -25,8 +25,8 @@ final class TarReader {
     }
 
     /** Reads to the end mark; {@code in} stays open. */
-    static void unpack(InputStream in, Path folder) throws IOException {
-        new TarReader(in, folder.toRealPath()).run();
+    static void unpack(InputStream in, Path directory) throws IOException {
+        new TarReader(in, directory.toRealPath()).run();
     }
 
     private void run() throws IOException {

@@ -31,9 +31,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of this replica: checked ones by their SHA-256 in {@code sha256}, and what is being
- * fetched in {@code downloads}. A file gets its name in {@code sha256} when all of it is on the
- * disk. Thread-safe.
+ * The content-addressed file cache of one replica: verified files under their SHA-256 in {@code
+ * sha256}, unfinished downloads in {@code downloads}. A file appears in {@code sha256} only after
+ * it is completely on disk. Thread-safe.
  */
 public final class CacheFolder implements AutoCloseable {
     private static final int PIECE = 256 << 10;
@@ -45,7 +45,7 @@ public final class CacheFolder implements AutoCloseable {
     private final Path files;
     private final Path downloads;
 
-    /** The folder to delete on close; empty for a permanent cache. */
+    /** The directory to delete on close; empty for a permanent cache. */
     private final Optional<Path> temporary;
 
     /** When the files were written that this process has read and found to be right. */
@@ -61,13 +61,13 @@ public final class CacheFolder implements AutoCloseable {
     }
 
     /**
-     * Makes the folder if it is not there.
+     * Makes the directory if it is not there.
      *
-     * @param folder empty: a temporary one, until this is closed
+     * @param directory empty: a temporary one, until this is closed
      */
-    public static CacheFolder open(Optional<Path> folder) throws IOException {
-        return folder.isPresent()
-                ? new CacheFolder(folder.get(), false)
+    public static CacheFolder open(Optional<Path> directory) throws IOException {
+        return directory.isPresent()
+                ? new CacheFolder(directory.get(), false)
                 : new CacheFolder(Files.createTempDirectory("myriarch-artifacts"), true);
     }
 
@@ -132,7 +132,7 @@ public final class CacheFolder implements AutoCloseable {
 
     /**
      * Opens the file with this content and reads all of it first, so that nobody gets anything
-     * else, whatever happens to the folder afterwards. One with another content is removed.
+     * else, whatever happens to the directory afterwards. One with another content is removed.
      */
     public Optional<OpenFile> open(String sha256) throws IOException {
         Path file = files.resolve(sha256);

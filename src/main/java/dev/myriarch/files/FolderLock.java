@@ -17,35 +17,35 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Keeps a folder for one owner, by a lock on the file {@code lock} in it. The lock ends with the
- * process, so a folder whose lock is free belongs to nobody any more.
+ * Exclusive ownership of a directory, by a lock on the file {@code lock} in it. The operating
+ * system releases the lock when the process ends, so a directory whose lock is free is abandoned.
  */
 public final class FolderLock implements AutoCloseable {
     private static final Logger LOG = System.getLogger(FolderLock.class.getName());
     private static final String NAME = "lock";
 
     /**
-     * Folders that this process has. Their lock files are not opened once more: closing one of two
-     * channels gives up the lock of both.
+     * Directories that this process has. Their lock files are not opened once more: closing one of
+     * two channels gives up the lock of both.
      */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
-    private final Path folder;
+    private final Path directory;
     private final FileChannel channel;
 
-    private FolderLock(Path folder, FileChannel channel) {
-        this.folder = folder;
+    private FolderLock(Path directory, FileChannel channel) {
+        this.directory = directory;
         this.channel = channel;
     }
 
-    /** Empty when somebody else has the folder, in this process or another one. */
-    public static Optional<FolderLock> tryLock(Path folder) throws IOException {
-        return tryLock(folder, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    /** Empty when somebody else has the directory, in this process or another one. */
+    public static Optional<FolderLock> tryLock(Path directory) throws IOException {
+        return tryLock(directory, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
-    private static Optional<FolderLock> tryLock(Path folder, OpenOption... options)
+    private static Optional<FolderLock> tryLock(Path directory, OpenOption... options)
             throws IOException {
-        Path real = folder.toRealPath();
+        Path real = directory.toRealPath();
         if (!HELD.add(real)) {
             return Optional.empty();
         }
@@ -75,19 +75,19 @@ public final class FolderLock implements AutoCloseable {
     }
 
     /**
-     * Deletes folders beside a new one whose process is gone without having done it.
+     * Deletes directories beside a new one whose process is gone without having done it.
      *
      * @param prefix of their names
-     * @param unused what else has to be true of a folder
+     * @param unused what else has to be true of a directory
      */
     public static void sweepBeside(Path created, String prefix, Predicate<Path> unused) {
         Path parent = created.toAbsolutePath().getParent();
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, prefix + "*")) {
+        try (DirectoryStream<Path> directories = Files.newDirectoryStream(parent, prefix + "*")) {
             UserPrincipal self = Files.getOwner(created);
-            for (Path folder : folders) {
-                // Only what this account made: a folder of somebody else may be a trap.
-                if (Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(self)) {
-                    sweep(folder, unused);
+            for (Path directory : directories) {
+                // Only what this account made: a directory of somebody else may be a trap.
+                if (Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(self)) {
+                    sweep(directory, unused);
                 }
             }
         } catch (IOException e) {
@@ -95,21 +95,21 @@ public final class FolderLock implements AutoCloseable {
         }
     }
 
-    private static void sweep(Path folder, Predicate<Path> unused) {
-        // A folder without a lock file is being created by its process.
-        try (FolderLock lock = tryLock(folder, StandardOpenOption.WRITE).orElse(null)) {
-            if (lock != null && unused.test(folder)) {
-                Trees.delete(folder);
+    private static void sweep(Path directory, Predicate<Path> unused) {
+        // A directory without a lock file is being created by its process.
+        try (FolderLock lock = tryLock(directory, StandardOpenOption.WRITE).orElse(null)) {
+            if (lock != null && unused.test(directory)) {
+                Trees.delete(directory);
             }
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "cannot sweep " + folder, e);
+            LOG.log(Level.DEBUG, "cannot sweep " + directory, e);
         }
     }
 
     @Override
     public void close() throws IOException {
         try (channel) {
-            HELD.remove(folder);
+            HELD.remove(directory);
         }
     }
 }

@@ -14,7 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Folders with what is in them, and private files. */
+/** Deletes directory trees, and writes files that only their owner can read. */
 public final class Trees {
     static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -22,8 +22,8 @@ public final class Trees {
     private Trees() {}
 
     /**
-     * Deletes a folder with its content, without following links. A missing folder or file is not
-     * an error, even if it vanishes meanwhile.
+     * Deletes a directory with its content, without following links. A missing directory or file is
+     * not an error, even if it vanishes meanwhile.
      */
     public static void delete(Path root) throws IOException {
         if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {

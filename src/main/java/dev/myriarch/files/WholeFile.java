@@ -10,11 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 
-/** Small files without secrets, of which readers see the old content or the new one. */
+/**
+ * Replaces a small file atomically: readers see either the old or the new content. Not for secrets,
+ * because the file gets default permissions.
+ */
 public final class WholeFile {
     private WholeFile() {}
 
-    /** Makes the folder too. Of several who write at once the last one wins. */
+    /** Makes the directory too. Of several who write at once the last one wins. */
     public static void write(Path file, byte[] content) throws IOException {
         Path part = file.toAbsolutePath().resolveSibling(UUID.randomUUID() + ".part");
         try {

@@ -33,7 +33,7 @@ final class AcceptPace {
     }
 
     boolean inGroups() {
-        return nanoTime.getAsLong() - oneByOneUntil >= 0 && upgrades.isCrowded();
+        return nanoTime.getAsLong() - oneByOneUntil >= 0 && upgrades.isBurst();
     }
 
     /** How long the next group gathers. */

@@ -5,8 +5,8 @@ import java.io.EOFException;
 import java.io.IOException;
 
 /**
- * Head of an answer that we asked for (RFC 9112 section 4), bounded. Interim answers before it are
- * dropped, but not 101, which is final here.
+ * The status and headers of a response to a request that this process sent (RFC 9112 section 4),
+ * read within size limits. Interim responses are skipped, except 101, which is final here.
  */
 record AnswerHead(int status, Headers headers) {
     private static final int MAX_INTERIM = 8;

@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Time that a peer may keep a reader of its body waiting. Each wait uses it up and each byte earns
- * some back, never above the start: silence and dribbling end, a slow but steady upload does not,
- * and the time that the handler takes for itself does not count.
+ * Reads a request body and fails with 408 when the peer sends too slowly. Waiting uses up a time
+ * budget and each byte refunds some, up to the initial amount. So a stalled or trickling upload
+ * times out, a slow but steady one does not, and the handler's own time does not count. Confined to
+ * the reading thread.
  */
 final class BodyBudget implements ByteSource {
     private final HttpConnection connection;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The answer to a request that we sent: its head, and the body as it is delimited (RFC 9112 section
- * 6.3). A body that ends early or has more than the allowed bytes ends with an {@link IOException}.
+ * The response to a request that this process sent, with its body as a stream (RFC 9112 section
+ * 6.3). Reading a truncated or oversized body throws an {@link IOException}.
  *
  * @param headers names in any case
  */

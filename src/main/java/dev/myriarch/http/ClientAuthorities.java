@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Verifies client certificates that a proxy forwards, with the checks that TLS makes. The file is
- * looked at when somebody comes, at most once a second, and taken over when its content changed and
- * is usable. Thread-safe.
+ * Verifies client certificates that a proxy forwards against a CA file, with the same checks as a
+ * TLS handshake. On a request, at most once a second, it reloads the file if its content has
+ * changed and is valid. Thread-safe.
  */
 public final class ClientAuthorities {
     private static final System.Logger LOG = System.getLogger(ClientAuthorities.class.getName());

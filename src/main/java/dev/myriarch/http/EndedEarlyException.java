@@ -3,8 +3,8 @@ package dev.myriarch.http;
 import java.io.IOException;
 
 /**
- * An answer that ends in the middle for a reason that is no fault of the server. The connection is
- * cut, so that the client does not take what it has for all of it.
+ * Aborts a partly sent response for a reason that is not a server fault. The connection is closed
+ * abruptly, so that the client does not mistake the partial body for a complete one.
  */
 public final class EndedEarlyException extends IOException {
     private static final long serialVersionUID = 1L;

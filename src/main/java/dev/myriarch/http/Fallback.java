@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Plain text answers of the server itself. */
+/**
+ * Responses that the server and its filters send when no handler does: plain text, or a problem
+ * document for a malformed request head.
+ */
 final class Fallback {
     static final String PROBLEM_TYPE = "application/problem+json";
 

@@ -9,24 +9,25 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Refuses what a page of another site has a browser send. The browser adds the cookies of its user,
- * and may be in a network that lets nobody else in. Such a page cannot read answers, but it could
- * hold streams open, and speak WebSocket, which has no such rule.
+ * Rejects cross-origin browser requests with 403. A browser adds its user's cookies and may be
+ * inside a private network. The same-origin policy keeps another site from reading responses, but
+ * not from holding streams open or from using WebSocket. Immutable.
  */
 public final class ForeignPages extends Filter {
     private static final List<String> NONE = List.of("");
     private static final Set<String> OTHER_SITES = Set.of("cross-site", "same-site");
 
-    private final Predicate<Headers> isForeign;
+    private final Predicate<Headers> isCrossOrigin;
 
-    private ForeignPages(Predicate<Headers> isForeign) {
-        this.isForeign = isForeign;
+    private ForeignPages(Predicate<Headers> isCrossOrigin) {
+        this.isCrossOrigin = isCrossOrigin;
     }
 
     /**
-     * Where our own pages ask. A link from elsewhere is fine: it shows the answer to its reader.
+     * For endpoints that the UI calls. A link from elsewhere is fine: it shows the answer to its
+     * reader.
      */
-    public static ForeignPages whereOursAsk() {
+    public static ForeignPages forBrowserEndpoints() {
         return new ForeignPages(headers ->
                 OTHER_SITES.contains(headers.getOrDefault("Sec-Fetch-Site", NONE).getFirst())
                         && !headers.getOrDefault("Sec-Fetch-Mode", NONE)
@@ -35,17 +36,17 @@ public final class ForeignPages extends Filter {
     }
 
     /**
-     * Where no page asks at all. Some agents name an origin as browsers do; they show a credential,
-     * which a page cannot.
+     * For endpoints that no page calls. Some agents name an origin as browsers do; they show a
+     * credential, which a page cannot.
      */
-    public static ForeignPages whereNoneAsks() {
+    public static ForeignPages forAgentEndpoints() {
         return new ForeignPages(
                 headers -> headers.containsKey("Origin") && !headers.containsKey("Authorization"));
     }
 
     @Override
     public void doFilter(HttpExchange exchange, Chain chain) throws IOException {
-        if (isForeign.test(exchange.getRequestHeaders())) {
+        if (isCrossOrigin.test(exchange.getRequestHeaders())) {
             Fallback.text(exchange, 403, "a page of another site asked for this");
         } else {
             chain.doFilter(exchange);

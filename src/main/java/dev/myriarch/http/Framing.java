@@ -1,6 +1,6 @@
 package dev.myriarch.http;
 
-/** How the body of a request is delimited (RFC 9112 section 6). */
+/** How the body of a request or response is delimited (RFC 9112 section 6). */
 sealed interface Framing {
     /** No body follows. */
     record None() implements Framing {}

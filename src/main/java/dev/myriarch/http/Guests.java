@@ -11,23 +11,23 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * The connections that were not upgraded. Every peer begins as one, so nobody may keep all the
- * places: where they get tight, for all or for one client, some that keep the server waiting are
- * closed, the anonymous ones first, and of them the oldest. So newcomers, agents among them, get
- * in. Thread-safe; {@link #enter} is for the accepting thread alone.
+ * Limits the connections that are not upgraded, in total and per client. Every agent starts as such
+ * a connection, so idle peers must not hold all the slots. At a limit it closes connections on
+ * which the server waits for the peer: anonymous ones first, and of those the oldest. Thread-safe;
+ * only the accepting thread calls {@link #enter}.
  */
 final class Guests {
-    /** Of the places, so many are made free at once, because looking for them takes time. */
+    /** Of the slots, so many are made free at once, because looking for them takes time. */
     private static final int PART = 16;
 
     /**
-     * Nobody is closed before that. In a crowd it is the server that keeps peers waiting, and
+     * Nobody is closed before that. In a burst it is the server that keeps peers waiting, and
      * whoever closed them for the next ones would serve nobody.
      */
-    private static final long LEAST_AGE = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_AGE = TimeUnit.SECONDS.toNanos(1);
 
     /** How long a newcomer may wait until others are old enough. */
-    private static final long PATIENCE = 2 * LEAST_AGE;
+    private static final long MAX_WAIT = 2 * MIN_AGE;
 
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -48,7 +48,7 @@ final class Guests {
         return displaced.sum();
     }
 
-    /** False when there is no place; the caller closes the connection. */
+    /** False when there is no slot; the caller closes the connection. */
     boolean enter(HttpConnection connection) {
         var address = connection.transport().remoteAddress().getAddress();
         String client = ClientKey.of(address);
@@ -70,7 +70,7 @@ final class Guests {
     private boolean awaitRoom() {
         long start = System.nanoTime();
         while (present.size() >= limits.max() && makeRoom() == 0) {
-            if (System.nanoTime() - start > PATIENCE) {
+            if (System.nanoTime() - start > MAX_WAIT) {
                 return false;
             }
             LockSupport.parkNanos(this, PAUSE);
@@ -86,24 +86,24 @@ final class Guests {
         }
     }
 
-    /** Closes some, because places or descriptors are used up; returns how many. */
+    /** Closes some, because slots or descriptors are used up; returns how many. */
     int makeRoom() {
         return makeRoom(limits.max(), _ -> true);
     }
 
-    private int makeRoom(int places, Predicate<String> clients) {
+    private int makeRoom(int slots, Predicate<String> clients) {
         List<Candidate> candidates =
                 present.entrySet().stream()
-                        .filter(guest -> clients.test(guest.getValue()))
-                        .filter(guest -> guest.getKey().waiting())
-                        .map(guest -> new Candidate(guest.getKey()))
+                        .filter(entry -> clients.test(entry.getValue()))
+                        .filter(entry -> entry.getKey().waiting())
+                        .map(entry -> new Candidate(entry.getKey()))
                         .toList();
         Worth least = firstToGo(candidates);
         List<HttpConnection> leastMissed =
                 candidates.stream()
-                        .filter(each -> each.worth == least && each.age >= LEAST_AGE)
+                        .filter(each -> each.worth == least && each.age >= MIN_AGE)
                         .sorted(Comparator.comparingLong(Candidate::age).reversed())
-                        .limit(1 + places / PART)
+                        .limit(1 + slots / PART)
                         .map(Candidate::connection)
                         .toList();
         for (HttpConnection connection : leastMissed) {
@@ -122,7 +122,7 @@ final class Guests {
         List<Candidate> strangers =
                 candidates.stream().filter(each -> each.worth == Worth.STRANGER).toList();
         long idle = candidates.stream().filter(each -> each.worth == Worth.IDLE).count();
-        if (idle > strangers.size() && strangers.stream().allMatch(each -> each.age < LEAST_AGE)) {
+        if (idle > strangers.size() && strangers.stream().allMatch(each -> each.age < MIN_AGE)) {
             return Worth.IDLE;
         }
         return strangers.isEmpty() ? Worth.SERVED : Worth.STRANGER;

@@ -13,14 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Lets a few threads at a time compute a step of a TLS handshake, so that in a storm the CPU goes
- * to handshakes that will be completed. Those that have begun come first. New ones wait in a short
- * line, in which clients take turns, or are refused. Held around computing only: two silent peers
- * would block everybody else. Thread-safe.
+ * Limits how many threads compute a TLS handshake step at once, so that in a reconnect storm the
+ * CPU goes to handshakes that will complete. Handshakes in progress have priority. New ones wait in
+ * a short queue, served round-robin by client, or are rejected. A permit covers only computation,
+ * never I/O: otherwise a few silent peers would block all others. Thread-safe.
  */
 final class HandshakeGate {
     /**
-     * Fewer than the places of one client among the {@link Guests}, who make room by closing the
+     * Fewer than the permits of one client among the {@link Guests}, who make room by closing the
      * oldest connections: the very ones whose turn has come.
      */
     static final int MAX_WAITING = 200;
@@ -42,19 +42,19 @@ final class HandshakeGate {
     private final LongSupplier nanoTime;
     private final Deque<Waiter> begun = new ArrayDeque<>();
 
-    /** New handshakes by client, in the order of their turns. No line is empty. */
-    private final SequencedMap<String, Deque<Waiter>> lines = new LinkedHashMap<>();
+    /** New handshakes by client, in the order of their turns. No queue is empty. */
+    private final SequencedMap<String, Deque<Waiter>> queues = new LinkedHashMap<>();
 
     private int waiting;
     private int free;
 
-    /** With a place for each core. */
+    /** With a permit for each core. */
     HandshakeGate() {
         this(Runtime.getRuntime().availableProcessors(), System::nanoTime);
     }
 
-    HandshakeGate(int places, LongSupplier nanoTime) {
-        this.free = places;
+    HandshakeGate(int permits, LongSupplier nanoTime) {
+        this.free = permits;
         this.nanoTime = nanoTime;
     }
 
@@ -63,11 +63,11 @@ final class HandshakeGate {
         if (waiting < MAX_WAITING) {
             return true;
         }
-        Deque<Waiter> own = lines.get(client);
-        return longestLine().size() > (own == null ? 0 : own.size()) + 1;
+        Deque<Waiter> own = queues.get(client);
+        return longestQueue().size() > (own == null ? 0 : own.size()) + 1;
     }
 
-    /** Asks for a place for a first step. Whoever is answered with true must {@link #leave}. */
+    /** Asks for a permit for a first step. Whoever is answered with true must {@link #leave}. */
     synchronized CompletableFuture<Boolean> begin(String client) {
         if (free > 0) {
             return proceed();
@@ -76,11 +76,11 @@ final class HandshakeGate {
             return CompletableFuture.completedFuture(false);
         }
         if (waiting == MAX_WAITING) {
-            longestLine().removeFirst().admitted().complete(false);
+            longestQueue().removeFirst().admitted().complete(false);
         } else {
             waiting++;
         }
-        return join(lines.computeIfAbsent(client, _ -> new ArrayDeque<>()));
+        return join(queues.computeIfAbsent(client, _ -> new ArrayDeque<>()));
     }
 
     /** Like {@link #begin} for a later step, which is never refused. */
@@ -92,17 +92,17 @@ final class HandshakeGate {
         return CompletableFuture.completedFuture(true);
     }
 
-    /** Hands the place to whoever is next. */
+    /** Hands the permit to whoever is next. */
     synchronized void leave() {
         if (!begun.isEmpty()) {
             begun.removeFirst().admitted().complete(true);
             return;
         }
-        while (!lines.isEmpty()) {
-            Map.Entry<String, Deque<Waiter>> line = lines.pollFirstEntry();
-            if (admitFrom(line.getValue())) {
-                if (!line.getValue().isEmpty()) {
-                    lines.putLast(line.getKey(), line.getValue());
+        while (!queues.isEmpty()) {
+            Map.Entry<String, Deque<Waiter>> queue = queues.pollFirstEntry();
+            if (admitFrom(queue.getValue())) {
+                if (!queue.getValue().isEmpty()) {
+                    queues.putLast(queue.getKey(), queue.getValue());
                 }
                 return;
             }
@@ -110,11 +110,11 @@ final class HandshakeGate {
         free++;
     }
 
-    /** False when all in the line had waited too long. */
-    private boolean admitFrom(Deque<Waiter> line) {
+    /** False when all in the queue had waited too long. */
+    private boolean admitFrom(Deque<Waiter> queue) {
         boolean admitted = false;
-        while (!admitted && !line.isEmpty()) {
-            Waiter next = line.removeFirst();
+        while (!admitted && !queue.isEmpty()) {
+            Waiter next = queue.removeFirst();
             waiting--;
             admitted = nanoTime.getAsLong() - next.since() <= MAX_WAIT.toNanos();
             next.admitted().complete(admitted);
@@ -122,13 +122,13 @@ final class HandshakeGate {
         return admitted;
     }
 
-    private CompletableFuture<Boolean> join(Deque<Waiter> line) {
+    private CompletableFuture<Boolean> join(Deque<Waiter> queue) {
         Waiter waiter = new Waiter(nanoTime.getAsLong(), new CompletableFuture<>());
-        line.addLast(waiter);
+        queue.addLast(waiter);
         return waiter.admitted();
     }
 
-    private Deque<Waiter> longestLine() {
-        return Collections.max(lines.values(), Comparator.comparingInt(Deque::size));
+    private Deque<Waiter> longestQueue() {
+        return Collections.max(queues.values(), Comparator.comparingInt(Deque::size));
     }
 }

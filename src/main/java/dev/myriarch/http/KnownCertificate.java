@@ -11,8 +11,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts one certificate by its SHA-256, whatever it says of names and times. TLS still checks
- * that the peer has its key. Immutable.
+ * A trust manager that accepts exactly one certificate, identified by its SHA-256, regardless of
+ * its names and validity period. TLS still verifies that the peer has the private key. Immutable.
  */
 public final class KnownCertificate extends X509ExtendedTrustManager {
     private final String sha256;

@@ -1,8 +1,8 @@
 package dev.myriarch.http;
 
 /**
- * An upgraded connection as its event loop sees it. Calls come on the thread of the loop; when that
- * has ended, {@link #handOver} comes on any thread.
+ * The callbacks through which an {@link EventLoop} drives an upgraded connection. They run on the
+ * loop's thread; after the loop has ended, {@link #handOver} may run on any thread.
  */
 interface LoopGuest {
     /**

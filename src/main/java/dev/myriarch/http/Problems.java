@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Problem documents (RFC 9457). */
+/** Builds the error responses of the REST API as problem documents (RFC 9457). */
 public final class Problems {
     private Problems() {}
 

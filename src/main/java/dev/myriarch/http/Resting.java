@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A protocol that keeps no thread while its peer is silent, see {@link UpgradedConnection#rest}.
+ * The callbacks of a protocol that holds no thread while its connection is idle. See {@link
+ * UpgradedConnection#rest}.
  */
 public interface Resting {
     /**

@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A number of bytes a second for all who send together. Each waits after what it has sent until its
- * bytes are paid for, one after the other, so that all get the same share. Thread-safe.
+ * Limits the combined bytes per second of all senders that share it. After each write a sender
+ * sleeps for the time that its bytes take at that rate, queued behind earlier writes, so senders
+ * that write equal chunks get equal shares. Thread-safe.
  */
 public final class SharedRate {
     public static final SharedRate UNLIMITED = new SharedRate(0);

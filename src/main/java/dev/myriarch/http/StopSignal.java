@@ -2,7 +2,10 @@ package dev.myriarch.http;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Tells one connection, once, that the server stops. Thread-safe: every step is atomic. */
+/**
+ * Notifies one connection, once, that the server is shutting down. Thread-safe: every step is
+ * atomic.
+ */
 final class StopSignal {
     private final AtomicReference<Runnable> action = new AtomicReference<>(StopSignal::nothing);
     private volatile boolean given;

@@ -5,8 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Runs the protocol of an upgraded connection, a turn on a virtual thread and then, while the
- * protocol rests, on an event loop; and so on until it ends. Closes the connection afterwards.
+ * Runs the protocol of an upgraded connection, alternating between a virtual thread while it has
+ * work that may block and an event loop while it is idle. Closes the connection when the protocol
+ * ends. Only one of the two runs it at a time.
  */
 final class UpgradedTurns implements LoopGuest {
     private static final System.Logger LOG = System.getLogger(UpgradedTurns.class.getName());
@@ -35,7 +36,7 @@ final class UpgradedTurns implements LoopGuest {
         this.bytes = bytes;
     }
 
-    /** Starts the first turn, with a dead connection when it cannot join a loop. */
+    /** Starts the first step, with a dead connection when it cannot join a loop. */
     void begin(EventLoops loops, UpgradeHandler handler) {
         try {
             connection.transport().join(loops.next(), this);
@@ -49,20 +50,20 @@ final class UpgradedTurns implements LoopGuest {
         start(() -> handler.run(bytes));
     }
 
-    /** A turn on a virtual thread. */
+    /** A step on a virtual thread. */
     @FunctionalInterface
-    private interface Turn {
+    private interface Step {
         void run() throws IOException;
     }
 
-    private void start(Turn turn) {
-        Thread.ofVirtual().inheritInheritableThreadLocals(false).start(() -> run(turn));
+    private void start(Step step) {
+        Thread.ofVirtual().inheritInheritableThreadLocals(false).start(() -> run(step));
     }
 
-    private void run(Turn turn) {
+    private void run(Step step) {
         boolean rests = false;
         try {
-            turn.run();
+            step.run();
             rests = bytes.restAsked();
         } catch (IOException peerGone) {
             LOG.log(

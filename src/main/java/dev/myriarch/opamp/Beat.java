@@ -44,7 +44,7 @@ final class Beat {
 
     /** Whether there is a crowd now; who asks does not add to it. */
     boolean isCrowded() {
-        return reporters.isCrowded();
+        return reporters.isBurst();
     }
 
     /** The first one sets a timer and wakes the others: each timer would wake two threads. */

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What somebody else answered.
+ * The response to an {@link HttpCall}, with its whole body in memory.
  *
  * @param headers by name; ask for one with {@link #header}
  */

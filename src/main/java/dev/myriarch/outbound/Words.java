@@ -2,7 +2,7 @@ package dev.myriarch.outbound;
 
 import java.time.Duration;
 
-/** Texts of messages. */
+/** Formats values for the error messages of outbound calls. */
 final class Words {
     private Words() {}
 

@@ -1,6 +1,9 @@
 package dev.myriarch.redaction;
 
-/** Finds the words of commands in a text, and the secrets among them. Confined to one call. */
+/**
+ * Splits command lines in free text into arguments, and redacts those that {@link CommandWords}
+ * identifies as secrets. Confined to one call.
+ */
 final class CommandText {
     private static final String QUOTES = "\"'`";
     private static final String TRAILING = "\"'`)],;";

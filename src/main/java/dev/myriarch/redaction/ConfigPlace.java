@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A place in a configuration, and whether what stands there is a secret: by what is known of the
- * component, else by the keys above it. Immutable.
+ * A location in a collector configuration, and whether the value there is a secret. The component's
+ * description and the names of the enclosing keys decide. Immutable.
  */
 public final class ConfigPlace {
     private enum Scope {

@@ -1,11 +1,12 @@
 package dev.myriarch.redaction;
 
 /**
- * What descriptions of collector releases say about a place in a configuration. The root is the
- * configuration itself, with {@code exporters} and the other sections below it. Immutable.
+ * What the component descriptions of collector releases record about a location in a configuration.
+ * The root is the whole configuration, with {@code exporters} and the other sections below it.
+ * Immutable.
  */
 public interface DescribedPlace {
-    /** A place of which nothing is known, nor of anything below it. */
+    /** A location of which nothing is known, nor of anything below it. */
     DescribedPlace UNKNOWN =
             new DescribedPlace() {
                 @Override

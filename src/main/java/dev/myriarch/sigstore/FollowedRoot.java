@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The trusted root of a repository, asked for before each check: checks are rare, and a key that
- * was withdrawn should not count once more. Whoever blocks the repository gains time only until its
- * last word expires. Thread-safe.
+ * A trusted root that is refreshed from its TUF repository before each verification: verifications
+ * are rare, and a revoked key must not be accepted again. While the repository is unreachable the
+ * cached root is used until its metadata expires; then the {@link Fallback} applies. Thread-safe.
  */
 public final class FollowedRoot implements TrustedRoot {
     private static final Logger LOG = System.getLogger("dev.myriarch.sigstore");

@@ -9,15 +9,18 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a repository said, on the disk. The folder is made with the first file that was genuine. */
-record TufFolder(Path folder) implements TufClient.Cache {
+/**
+ * The disk cache of the files of a TUF repository. The directory is created with the first verified
+ * file.
+ */
+record TufFolder(Path directory) implements TufClient.Cache {
     boolean isUnused() {
-        return Files.notExists(folder);
+        return Files.notExists(directory);
     }
 
     @Override
     public Optional<byte[]> read(String name) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         try (InputStream content = Files.newInputStream(file)) {
             return Optional.of(content.readNBytes(TufClient.MAXIMUM_BYTES));
         } catch (NoSuchFileException notSeenYet) {
@@ -29,6 +32,6 @@ record TufFolder(Path folder) implements TufClient.Cache {
 
     @Override
     public void write(String name, byte[] content) throws IOException {
-        WholeFile.write(folder.resolve(name), content);
+        WholeFile.write(directory.resolve(name), content);
     }
 }

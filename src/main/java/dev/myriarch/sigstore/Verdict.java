@@ -1,6 +1,6 @@
 package dev.myriarch.sigstore;
 
-/** What a bundle says about a file. */
+/** The result of verifying a file against its Sigstore bundle. */
 public sealed interface Verdict {
     /**
      * The file is what the expected signer signed.

@@ -9,12 +9,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Records that wait to be sent, in a bounded part of the memory. Nobody waits to add one.
- * Thread-safe.
+ * A queue of encoded records that wait for export, limited in count and bytes and taken in batches.
+ * Adding never waits for space: a full queue drops the record. Thread-safe.
  */
 final class Backlog {
-    static final int MOST = 8192;
-    private static final long MOST_BYTES = 8 << 20;
+    static final int MAX_RECORDS = 8192;
+    private static final long MAX_BYTES = 8 << 20;
 
     private static final int BATCH = 512;
     private static final long BATCH_BYTES = 1 << 20;
@@ -37,7 +37,7 @@ final class Backlog {
     boolean add(byte[] item) {
         lock.lock();
         try {
-            if (closed || waiting.size() >= MOST || bytes + item.length > MOST_BYTES) {
+            if (closed || waiting.size() >= MAX_RECORDS || bytes + item.length > MAX_BYTES) {
                 return false;
             }
             waiting.add(item);

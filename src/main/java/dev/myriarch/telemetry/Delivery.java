@@ -14,16 +14,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Brings records to the receiver, as often as the protocol allows and its patience lasts. One
- * thread for each signal at most.
+ * Sends a batch of records to the OTLP receiver and retries retryable failures with backoff, for at
+ * most 10 attempts. At most one thread per signal may call it.
  */
 final class Delivery {
     private static final Logger LOG = System.getLogger("dev.myriarch.telemetry");
 
     /** They take a minute or two, while others wait or are dropped. */
-    private static final int MOST_TRIES = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
 
     private final Receiver receiver;
     private final Resource resource;
@@ -31,7 +31,7 @@ final class Delivery {
     private final CountDownLatch closing;
 
     /** What was logged last about a signal that is not taken. */
-    private final Map<Signal, String> troubles = new ConcurrentHashMap<>();
+    private final Map<Signal, String> lastFailures = new ConcurrentHashMap<>();
 
     /**
      * @param closing at zero nobody waits for another try any more
@@ -48,7 +48,7 @@ final class Delivery {
         byte[] request = resource.request(records);
         ReconnectDelay tries = ReconnectDelay.NONE;
         while (true) {
-            boolean isLast = closing.getCount() == 0 || tries.failures() + 1 >= MOST_TRIES;
+            boolean isLast = closing.getCount() == 0 || tries.failures() + 1 >= MAX_ATTEMPTS;
             Optional<Duration> pause =
                     switch (receiver.send(signal, request)) {
                         case Receiver.Answer.Taken(long refused) -> {
@@ -57,11 +57,11 @@ final class Delivery {
                         }
                         case Receiver.Answer.Refused(String reason) -> {
                             counts.add(signal, Result.REFUSED, records.size());
-                            trouble(signal, reason);
+                            logFailure(signal, reason);
                             yield Optional.empty();
                         }
                         case Receiver.Answer.Busy(String reason, Optional<Duration> asked) -> {
-                            trouble(signal, reason);
+                            logFailure(signal, reason);
                             if (isLast) {
                                 counts.add(signal, Result.FAILED, records.size());
                                 yield Optional.empty();
@@ -79,7 +79,7 @@ final class Delivery {
     }
 
     private static Duration shorter(Duration pause) {
-        return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+        return pause.compareTo(MAX_BACKOFF) < 0 ? pause : MAX_BACKOFF;
     }
 
     private void taken(Signal signal, int sent, long refused) {
@@ -87,15 +87,15 @@ final class Delivery {
         counts.add(signal, Result.SENT, sent - unwanted);
         counts.add(signal, Result.REFUSED, unwanted);
         if (unwanted > 0) {
-            trouble(signal, "the receiver refuses some of them; its log says why");
-        } else if (troubles.remove(signal) != null) {
+            logFailure(signal, "the receiver refuses some of them; its log says why");
+        } else if (lastFailures.remove(signal) != null) {
             LOG.log(Level.INFO, "{0} are taken again by the OTLP receiver", signal.text());
         }
     }
 
     /** Once for each reason: a receiver can be away for hours. */
-    private void trouble(Signal signal, String reason) {
-        if (!reason.equals(troubles.put(signal, reason))) {
+    private void logFailure(Signal signal, String reason) {
+        if (!reason.equals(lastFailures.put(signal, reason))) {
             LOG.log(Level.WARNING, "{0} cannot be sent over OTLP: {1}", signal.text(), reason);
         }
     }

@@ -3,8 +3,8 @@ package dev.myriarch.template;
 import java.util.Set;
 
 /**
- * What a template reads, as far as its text tells. Branches that a given evaluation does not take
- * count too.
+ * The parameters and agent data that a template reads, found by static analysis. Branches that an
+ * evaluation does not take count too.
  *
  * @param parameters names in {@code .params.x}, {@code param "x"} and {@code index .params "x"}
  * @param anyParameter whether it may read parameters that are not in {@code parameters}

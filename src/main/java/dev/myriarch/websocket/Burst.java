@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Binary messages that are read and not handed over yet. Confined to the reading thread. */
+/**
+ * Collects binary messages that arrived back to back, to pass them to the handler in one call.
+ * Confined to the reading thread.
+ */
 final class Burst {
-    static final int MOST_MESSAGES = 8;
+    static final int MAX_MESSAGES = 8;
 
     /** No further message is added once it has this size. */
-    static final int MOST_BYTES = 32 << 10;
+    static final int MAX_BYTES = 32 << 10;
 
     private final Consumer<List<byte[]>> handler;
     private final PeerMemory.Hold held;
@@ -33,10 +36,7 @@ final class Burst {
         messages.add(message);
         bytes += message.length;
         // The reader is charged for a message only until it reads the next one.
-        if (!more
-                || messages.size() == MOST_MESSAGES
-                || bytes >= MOST_BYTES
-                || !held.resize(bytes)) {
+        if (!more || messages.size() == MAX_MESSAGES || bytes >= MAX_BYTES || !held.resize(bytes)) {
             handOver();
         }
     }

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Deals with what arrives on a WebSocket that rests, as far as that needs no waiting: pongs, pings,
- * and messages that the handler answers at once. Confined to whoever reads, an event loop or the
- * thread that goes on after it.
+ * Handles the frames on an idle WebSocket that need no blocking: pongs, pings, and messages that
+ * the handler can process immediately. Confined to the current reader, which is the event loop or
+ * the thread that resumes after it.
  */
 final class QuickAnswers {
     private final UpgradedConnection connection;

@@ -11,9 +11,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * What a WebSocket sends, from any thread: ordered by a lock that is held over the write and
- * bounded by the send timeout. Nothing but the close frame changes {@code state} from open, and it
- * does so under that lock, so that no message follows it.
+ * The sending half of a WebSocket. Thread-safe: a lock that is held during the write orders the
+ * frames, and the send timeout limits the wait. The close frame changes {@code state} under that
+ * lock, so no message can follow it.
  */
 final class SendSide {
     static final String NOT_ACCEPTED = "the peer did not accept a message in time";

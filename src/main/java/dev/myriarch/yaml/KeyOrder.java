@@ -4,12 +4,13 @@ import java.util.Arrays;
 import java.util.Collection;
 
 /**
- * The order of keys in go.yaml.in/yaml/v3: numbers inside texts count as numbers ({@code a2} before
- * {@code a10}) and signs come before letters ({@code a_b} before {@code ab}).
+ * The key order of go.yaml.in/yaml/v3, which {@link CanonicalYaml} reproduces: digits inside a key
+ * compare as numbers ({@code a2} before {@code a10}) and punctuation comes before letters ({@code
+ * a_b} before {@code ab}).
  *
- * <p>The order is not transitive for some texts with several digits. The sorting is therefore our
- * own: it starts from the order of the texts, so that equal sets of keys always give equal lists,
- * and it does not check the comparison, as the sorting of the JDK does.
+ * <p>The comparison is not transitive for some keys with several digits, which the JDK's sort may
+ * reject. This class therefore has its own merge sort. It starts from string order, so that equal
+ * sets of keys always give equal lists.
  */
 final class KeyOrder {
     private KeyOrder() {}

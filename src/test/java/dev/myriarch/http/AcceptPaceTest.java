@@ -22,7 +22,7 @@ class AcceptPaceTest {
 
     @Test
     void connectionsWaitOnlyWhileACrowdComes() {
-        upgrade(CrowdMeter.CROWD - 1);
+        upgrade(CrowdMeter.THRESHOLD - 1);
         assertThat(pace.inGroups()).isFalse();
 
         upgrade(1);
@@ -37,7 +37,7 @@ class AcceptPaceTest {
 
     @Test
     void aClientThatOpensOneAfterTheOtherWaitsOnceASecond() {
-        upgrade(CrowdMeter.CROWD);
+        upgrade(CrowdMeter.THRESHOLD);
         pace.came(1);
         assertThat(pace.inGroups()).isFalse();
 
@@ -47,7 +47,7 @@ class AcceptPaceTest {
 
     @Test
     void aFloodIsTakenWithoutAPause() {
-        upgrade(CrowdMeter.CROWD);
+        upgrade(CrowdMeter.THRESHOLD);
         pace.came(AcceptPace.FULL);
         assertThat(pace.pause()).isZero();
 

@@ -36,7 +36,7 @@ class BeatTest {
     }
 
     private void crowd() {
-        for (int member = 1; member < CrowdMeter.CROWD; member++) {
+        for (int member = 1; member < CrowdMeter.THRESHOLD; member++) {
             assertThat(beat.new Member().await()).isFalse();
         }
         assertThat(timers).isEmpty();
@@ -47,14 +47,14 @@ class BeatTest {
     @Test
     void oneAgentIsNoCrowdHoweverMuchItSends() {
         Beat.Member member = beat.new Member();
-        for (int report = 0; report < 10 * CrowdMeter.CROWD; report++) {
+        for (int report = 0; report < 10 * CrowdMeter.THRESHOLD; report++) {
             assertThat(member.await()).isFalse();
         }
     }
 
     @Test
     void askingMakesNoCrowd() {
-        for (int push = 0; push < 10 * CrowdMeter.CROWD; push++) {
+        for (int push = 0; push < 10 * CrowdMeter.THRESHOLD; push++) {
             assertThat(beat.isCrowded()).isFalse();
         }
         crowd();

@@ -182,7 +182,7 @@ class BurstPgTest {
         byte[] report = AnsweringDesk.framed(health(Replay.SUPERVISOR, 1));
         Beat beat = together.desk.desk.backlog().beat();
         try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int other = 0; other < 2 * CrowdMeter.CROWD; other++) {
+            for (int other = 0; other < 2 * CrowdMeter.THRESHOLD; other++) {
                 Future<Boolean> _ = others.submit(() -> beat.new Member().await());
             }
         }

@@ -10,11 +10,11 @@ class BacklogTest {
 
     @Test
     void whatFindsNoRoomIsNotTaken() {
-        for (int i = 0; i < Backlog.MOST; i++) {
+        for (int i = 0; i < Backlog.MAX_RECORDS; i++) {
             assertThat(backlog.add(new byte[1])).isTrue();
         }
         assertThat(backlog.add(new byte[1])).isFalse();
-        assertThat(backlog.size()).isEqualTo(Backlog.MOST);
+        assertThat(backlog.size()).isEqualTo(Backlog.MAX_RECORDS);
     }
 
     @Test

@@ -113,7 +113,7 @@ class BurstServerTest {
 
     @Test
     void aLargeMessageEndsItsBurst() throws Exception {
-        String large = "x".repeat(Burst.MOST_BYTES);
+        String large = "x".repeat(Burst.MAX_BYTES);
         follow(new Frames().masked(BINARY, large).masked(BINARY, "c"));
         expect("a," + large, "c");
     }

@@ -1,6 +1,9 @@
 package dev.myriarch.yaml.format;
 
-/** White space of YAML in a line: spaces and tabs; other characters of Unicode are text. */
+/**
+ * Measures and trims the whitespace of a line. In YAML only spaces and tabs are whitespace; other
+ * Unicode spaces are text.
+ */
 final class Columns {
     private Columns() {}
 
