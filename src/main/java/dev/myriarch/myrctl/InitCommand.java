@@ -26,6 +26,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class InitCommand implements Callable<Integer> {
+    private static final String TEMPLATES = "/dev/myriarch/myrctl/init/";
+
     /** In a folder of their own, because the YAML of CI systems beside them would be read, too. */
     private static final List<String> FILES =
             List.of(
@@ -99,7 +101,7 @@ final class InitCommand implements Callable<Integer> {
 
     /** Without dots in front of names: they would be hidden among the sources. */
     static byte[] resource(String file) {
-        String name = "init/" + file.replace("/.", "/").replaceFirst("^\\.", "");
+        String name = TEMPLATES + file.replace("/.", "/").replaceFirst("^\\.", "");
         try (InputStream in = InitCommand.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException("the resource %s is missing".formatted(name));
