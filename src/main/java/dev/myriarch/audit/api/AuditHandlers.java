@@ -3,8 +3,8 @@ package dev.myriarch.audit.api;
 import dev.myriarch.audit.AuditEntry;
 import dev.myriarch.audit.AuditQuery;
 import dev.myriarch.audit.AuditReader;
-import dev.myriarch.auth.Caller;
 import dev.myriarch.auth.Principal;
+import dev.myriarch.domain.CredentialCheck;
 import dev.myriarch.gen.AuditEventPageDto;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.Query;
@@ -58,7 +58,9 @@ public final class AuditHandlers {
         ListFormat format = ListFormat.of(query.text("format"), request.header("Accept"));
         if (format != ListFormat.JSON) {
             BooleanSupplier mayGoOn =
-                    request.attribute(Caller.class).map(Caller::stillValid).orElse(() -> true);
+                    request.attribute(CredentialCheck.class)
+                            .map(CredentialCheck::stillValid)
+                            .orElse(() -> true);
             String day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).toString();
             return ListFile.of(
                     format,

@@ -7,6 +7,7 @@ import dev.myriarch.auth.RequestAuthenticator;
 import dev.myriarch.auth.Session;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
+import dev.myriarch.domain.CredentialCheck;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiFilter;
@@ -67,6 +68,7 @@ public final class AuthFilter implements ApiFilter {
                 // First, so that a refusal can be recorded with whom it was for.
                 request.attribute(Caller.class, caller);
                 request.attribute(Principal.class, caller.principal());
+                request.attribute(CredentialCheck.class, new CredentialCheck(caller.stillValid()));
                 requireSameSite(request, caller);
                 requirePermission(caller, permission);
                 requireFleets(caller.principal().fleets(), request.route());

@@ -8,7 +8,6 @@ import dev.myriarch.audit.AuditAction;
 import dev.myriarch.audit.pg.AuditChainPg;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.audit.pg.AuditReaderPg;
-import dev.myriarch.auth.Caller;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
@@ -18,6 +17,7 @@ import dev.myriarch.base.MyriarchException;
 import dev.myriarch.base.Sha256;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Jdbc;
+import dev.myriarch.domain.CredentialCheck;
 import dev.myriarch.domain.FleetScope;
 import dev.myriarch.gen.AuditEventDto;
 import dev.myriarch.gen.AuditEventPageDto;
@@ -89,9 +89,8 @@ final class AuditServerTest {
                     Principal ada = new Principal("user:" + ADA, "Ada", rights);
                     request.attribute(Principal.class, ada);
                     request.attribute(
-                            Caller.class,
-                            new Caller(
-                                    ada, Optional.empty(), () -> questions.getAndDecrement() > 0));
+                            CredentialCheck.class,
+                            new CredentialCheck(() -> questions.getAndDecrement() > 0));
                     return next.handle(request);
                 };
         Map<Operation, ApiHandler> handlers =
