@@ -33,7 +33,6 @@ public final class Myriarchd {
     public static void main(String[] args) {
         Carriers.start();
         installLogManager();
-        TlsWarmUp.startFor(args);
         LogSetup.configure(Level.INFO, new TextLogFormatter());
         FatalErrorHandler.install();
         System.exit(commandLine(args).execute(args));
