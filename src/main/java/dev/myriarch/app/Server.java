@@ -133,7 +133,6 @@ final class Server {
                         opamp.server().handler());
         replicas.register();
         capabilities.forEach(capability -> capability.start(jobs));
-        HeapTrimming.start(jobs);
         listener.start();
         metricsListener.ifPresent(ThreadHttpServer::start);
         LOG.log(
