@@ -100,7 +100,8 @@ final class HostAgent {
     private void releaseMemory() {
         if (hasWorked) {
             hasWorked = false;
-            SpareMemory.release();
+            // The heap shrinks only after a full collection, which an idle updater never causes.
+            System.gc();
         }
     }
 
