@@ -7,13 +7,12 @@ import java.util.concurrent.locks.LockSupport;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
- * How many threads of the system carry the virtual ones. There are some more than cores, so that a
- * few handlers that compute do not stall every other connection. While Java compiles, most of the
- * spare ones rest: they would starve the compiler, and the first thousands of agents would run in
- * the interpreter. They also rest while the machine is overrun, where each of them would only
- * lengthen the line in which pages and the collection of garbage wait for a processor.
+ * Sets the parallelism of the JDK's virtual thread scheduler. It is higher than the number of
+ * cores, so that a few CPU-bound handlers do not stall every other connection. It is lowered while
+ * the JIT compiler is busy or the CPU is saturated: more carrier threads would then starve the
+ * compiler and delay API requests and garbage collection. ADR 0017 has the measurements.
  */
-final class Carriers {
+final class VirtualThreadScheduler {
     private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
 
     /** With many more, a crowd's threads keep waking and displacing each other. */
@@ -33,7 +32,7 @@ final class Carriers {
     private final int cores;
     private int quietLooks;
 
-    Carriers(int cores) {
+    VirtualThreadScheduler(int cores) {
         this.cores = cores;
     }
 
@@ -42,7 +41,8 @@ final class Carriers {
         // Sockets are watched by threads of the system. By default a virtual thread does it, and
         // each answer of the database queues twice behind a crowd.
         System.getProperties().putIfAbsent("jdk.pollerMode", "1");
-        Carriers carriers = new Carriers(Runtime.getRuntime().availableProcessors());
+        VirtualThreadScheduler carriers =
+                new VirtualThreadScheduler(Runtime.getRuntime().availableProcessors());
         String most = Integer.toString(carriers.most());
         if (System.getProperties().putIfAbsent(PARALLELISM, most) == null) {
             Thread.ofPlatform().name("carriers").daemon().start(carriers::follow);
