@@ -5,8 +5,6 @@ import dev.myriarch.base.Vital;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -17,13 +15,11 @@ final class Acceptor {
 
     private final ServerSocketChannel listener;
     private final ServerRuntime runtime;
-    private final AcceptPace pace;
     private final FailureLog failures = new FailureLog(LOG);
 
     Acceptor(ServerSocketChannel listener, ServerRuntime runtime) {
         this.listener = listener;
         this.runtime = runtime;
-        this.pace = new AcceptPace(runtime.counters().upgrades, System::nanoTime);
     }
 
     /** A platform thread of its own, so that busy handlers cannot keep it from accepting. */
@@ -38,9 +34,6 @@ final class Acceptor {
         while (listener.isOpen()) {
             try {
                 take(listener.accept());
-                if (pace.inGroups()) {
-                    acceptInGroups();
-                }
             } catch (IOException failure) {
                 if (listener.isOpen()) {
                     // Most likely out of descriptors: trying again at once would only burn CPU.
@@ -50,35 +43,6 @@ final class Acceptor {
                 }
             }
         }
-    }
-
-    private void acceptInGroups() throws IOException {
-        listener.configureBlocking(false);
-        try {
-            while (pace.inGroups()) {
-                LockSupport.parkNanos(this, pace.pause().toNanos());
-                pace.came(acceptGroup());
-            }
-        } finally {
-            listener.configureBlocking(true);
-        }
-    }
-
-    /** All are accepted before the first is served, whose thread would take the core. */
-    private int acceptGroup() throws IOException {
-        List<SocketChannel> group = new ArrayList<>();
-        try {
-            while (group.size() < AcceptPace.FULL) {
-                SocketChannel next = listener.accept();
-                if (next == null) {
-                    break;
-                }
-                group.add(next);
-            }
-        } finally {
-            group.forEach(this::take);
-        }
-        return group.size();
     }
 
     private void take(SocketChannel socket) {

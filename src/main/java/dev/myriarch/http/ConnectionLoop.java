@@ -248,7 +248,6 @@ final class ConnectionLoop implements Runnable {
 
     private void handOver(UpgradeHandler handler) {
         runtime.connections().markUpgraded(connection);
-        runtime.counters().upgrades.add();
         runtime.guests().leave(connection);
         handedOver = true;
         // A fresh thread: the stack of this one still holds the request and its handler.

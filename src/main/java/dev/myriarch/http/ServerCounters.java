@@ -1,6 +1,5 @@
 package dev.myriarch.http;
 
-import dev.myriarch.base.CrowdMeter;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +12,6 @@ final class ServerCounters {
     final LongAdder requests = new LongAdder();
     final LongAdder badRequests = new LongAdder();
     final LongAdder failedHandshakes = new LongAdder();
-    final CrowdMeter upgrades = new CrowdMeter(System::nanoTime);
     final UpgradedTurns.Counts arrivals =
             new UpgradedTurns.Counts(new LongAdder(), new LongAdder());
 

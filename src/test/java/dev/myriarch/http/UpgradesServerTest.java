@@ -67,14 +67,14 @@ class UpgradesServerTest {
     }
 
     @Test
-    void everybodyOfACrowdIsServedAndSoIsWhoeverComesAfterIt() throws Exception {
+    void aBurstOfUpgradesIsServedAndSoAreLaterOnes() throws Exception {
         try (TestServer server =
                         TestServer.start(
                                 HttpLimits.defaults(),
                                 exchange ->
                                         Upgrades.upgrade(
                                                 exchange, headers(), UpgradesServerTest::echo));
-                ExecutorService clients = Executors.newFixedThreadPool(2 * AcceptPace.FULL)) {
+                ExecutorService clients = Executors.newFixedThreadPool(64)) {
             Callable<String> visit =
                     () -> {
                         try (RawClient client = server.raw()) {
