@@ -2,10 +2,13 @@ package dev.myriarch.app;
 
 import dev.myriarch.auth.AgentCredentials;
 import dev.myriarch.http.ClientAddress;
+import dev.myriarch.http.ClientAuthorities;
 import dev.myriarch.http.ClientCertificate;
 import dev.myriarch.http.ClientCertificates;
+import dev.myriarch.http.TlsFileException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 
@@ -23,10 +26,17 @@ record AgentCertificates(ClientCertificates known) {
                 settings.forwarded()
                         .map(by ->
                                 ClientCertificates.forwarded(
-                                        by.header(),
-                                        clients,
-                                        Listeners.authorities(by.caFile(), clock)))
+                                        by.header(), clients, authorities(by.caFile(), clock)))
                         .orElseGet(ClientCertificates::direct));
+    }
+
+    /** The CAs that are trusted for client certificates that proxies forward. */
+    private static ClientAuthorities authorities(Path file, InstantSource clock) {
+        try {
+            return ClientAuthorities.load(file, clock);
+        } catch (TlsFileException e) {
+            throw StartupException.invalidTls(e);
+        }
     }
 
     AgentCredentials.Certificate judge(ClientCertificate certificate) {

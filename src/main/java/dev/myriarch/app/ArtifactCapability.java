@@ -16,7 +16,6 @@ import dev.myriarch.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.artifact.pg.RelayStorePg;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.auth.pg.EnrollmentTokenStorePg;
-import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.cluster.Job;
 import dev.myriarch.cluster.JobRunner;
@@ -24,27 +23,21 @@ import dev.myriarch.config.ArtifactsConfig;
 import dev.myriarch.config.InstallConfig;
 import dev.myriarch.files.CacheFolder;
 import dev.myriarch.gen.Operation;
-import dev.myriarch.gitops.Fleet;
-import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.SharedRate;
 import dev.myriarch.metrics.Counter;
 import dev.myriarch.sigstore.FollowedRoot;
 import dev.myriarch.sigstore.TrustedRoot;
-import dev.myriarch.version.FleetState;
 import dev.myriarch.version.pg.MemberVersionsPg;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Fetches artifacts ahead of time and serves them to updaters. */
 final class ArtifactCapability implements Capability {
@@ -58,6 +51,7 @@ final class ArtifactCapability implements Capability {
     private final ArtifactStorePg store;
     private final TrustedRoot trustedRoot;
     private final ArtifactCache cache;
+    private final RequiredArtifacts required;
     private final ArtifactHandlers handlers;
     private final HostGrants grants;
     private final DownloadHandler downloads;
@@ -94,6 +88,12 @@ final class ArtifactCapability implements Capability {
                                 this.settings.cache().maxConcurrentDownloads(),
                                 core.clock(),
                                 results::increment));
+        this.required =
+                new RequiredArtifacts(
+                        core.repository().snapshot(),
+                        core.versions().targets(),
+                        new MemberVersionsPg(core.database()),
+                        this.settings.prefetchPlatforms());
         this.handlers =
                 new ArtifactHandlers(
                         core.database()
@@ -102,7 +102,7 @@ final class ArtifactCapability implements Capability {
                                                 new ArtifactStorePg(transaction),
                                                 new AuditLogPg(transaction))),
                         cache,
-                        new Needs(),
+                        required,
                         core.clock());
         DownloadTokens tokens = DownloadKey.tokens(settings.agents().downloads(), core);
         InstallConfig install = settings.install().settings();
@@ -167,7 +167,7 @@ final class ArtifactCapability implements Capability {
                         Job.onLeader(
                                 "artifact-prefetch",
                                 INTERVAL,
-                                () -> wanted().forEach(cache::prepare)));
+                                () -> required.keys().forEach(cache::prepare)));
         jobs.start(Job.everywhere("artifact-eviction", INTERVAL, this::evict));
         jobs.start(Job.everywhere("tuf-mirror", TUF_MIRROR, this::refreshTufMirror));
         jobs.start(Job.onLeader("relay-gauges", GAUGES, relayGauges::refresh));
@@ -197,81 +197,13 @@ final class ArtifactCapability implements Capability {
 
     private void evict() {
         Set<ArtifactId> needed = new HashSet<>(store.offered());
-        for (Artifact.Key key : wanted()) {
+        for (Artifact.Key key : required.keys()) {
             store.find(key).map(Artifact::id).ifPresent(needed::add);
         }
         try {
             cache.evict(needed, settings.cache().maxCacheBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** What the fleets that updaters update are to run, on each of their platforms. */
-    private Set<Artifact.Key> wanted() {
-        Set<Artifact.Key> wanted = new HashSet<>();
-        for (Fleet fleet : updated()) {
-            core.versions()
-                    .targets()
-                    .version(fleet)
-                    .ifPresent(version -> {
-                        for (String platform : platforms(List.of(fleet))) {
-                            String[] parts = platform.split("/", 2);
-                            wanted.add(
-                                    new Artifact.Key(
-                                            fleet.collector().distribution(),
-                                            version,
-                                            parts[0],
-                                            parts[1]));
-                        }
-                    });
-        }
-        return wanted;
-    }
-
-    private List<Fleet> updated() {
-        return fleets().filter(fleet -> fleet.updates().executor() == Fleet.UpdateExecutor.UPDATER)
-                .toList();
-    }
-
-    private Stream<Fleet> fleets() {
-        return core.repository().snapshot().current().stream()
-                .map(Snapshot::fleets)
-                .flatMap(List::stream);
-    }
-
-    private Set<String> platforms(List<Fleet> fleets) {
-        Set<String> platforms = new TreeSet<>(settings.prefetchPlatforms());
-        MemberVersionsPg members = new MemberVersionsPg(core.database());
-        for (Fleet fleet : fleets) {
-            for (FleetState.Members each : members.members(fleet.name())) {
-                if (!each.os().isEmpty() && !each.arch().isEmpty()) {
-                    platforms.add(each.os() + "/" + each.arch());
-                }
-            }
-        }
-        return platforms;
-    }
-
-    private final class Needs implements ArtifactHandlers.Needs {
-        @Override
-        public List<String> fleets(String distribution, SemanticVersion version) {
-            return ArtifactCapability.this
-                    .fleets()
-                    .filter(fleet -> fleet.collector().distribution().equals(distribution))
-                    .filter(fleet ->
-                            core.versions()
-                                    .targets()
-                                    .version(fleet)
-                                    .filter(version::equals)
-                                    .isPresent())
-                    .map(Fleet::name)
-                    .toList();
-        }
-
-        @Override
-        public Collection<String> platforms() {
-            return ArtifactCapability.this.platforms(updated());
         }
     }
 }

@@ -15,6 +15,7 @@ import dev.myriarch.auth.api.AuthHandlers;
 import dev.myriarch.auth.api.LoginHandlers;
 import dev.myriarch.auth.api.OidcHandlers;
 import dev.myriarch.auth.api.PeopleHandlers;
+import dev.myriarch.auth.oidc.OidcClient;
 import dev.myriarch.auth.oidc.OidcException;
 import dev.myriarch.auth.oidc.Provider;
 import dev.myriarch.auth.pg.ApiTokenStorePg;
@@ -28,9 +29,11 @@ import dev.myriarch.cluster.JobRunner;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.metrics.Counter;
+import dev.myriarch.outbound.HttpOptions;
 import dev.myriarch.system.pg.KeyValueStorePg;
 import java.lang.System.Logger;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,10 +46,12 @@ final class AuthCapability implements Capability {
     private static final Duration USAGE_FLUSH = Duration.ofSeconds(5);
     private static final Duration PROVIDER = Duration.ofMinutes(1);
     private static final Duration SESSIONS = Duration.ofMinutes(10);
+    private static final String COOKIE_KEY = "auth/login-cookie-key";
+    private static final int COOKIE_KEY_BYTES = 32;
 
     private final FailureLog failures;
     private final AuthServices services;
-    private final Optional<SingleSignOn.Login> singleSignOn;
+    private final Optional<Login> singleSignOn;
     private final Map<Operation, ApiHandler> handlers = new HashMap<>();
     private final AuthFilter filter;
     private final AgentAuthenticator agents;
@@ -85,7 +90,7 @@ final class AuthCapability implements Capability {
                                 core.clock(),
                                 new SecureRandom()));
         components.add("token usage", services::flushUsage);
-        singleSignOn = settings.singleSignOn().map(each -> each.login(core, stores));
+        singleSignOn = settings.singleSignOn().map(each -> login(each, core, stores));
         Counter refused =
                 core.metrics()
                         .counter(
@@ -101,6 +106,38 @@ final class AuthCapability implements Capability {
         addHandlers(settings, core, people);
     }
 
+    /** The OIDC login, and the provider that a job checks. */
+    private record Login(OidcLogin login, Provider provider) {}
+
+    private static Login login(SingleSignOn settings, Core core, AuthServices.Stores stores) {
+        SecureRandom random = new SecureRandom();
+        byte[] key =
+                settings.cookieKey()
+                        .map(secret -> secret.reveal().getBytes(StandardCharsets.UTF_8))
+                        .orElseGet(() ->
+                                stores.keyValues()
+                                        .findOrCreate(
+                                                COOKIE_KEY,
+                                                () -> random.generateSeed(COOKIE_KEY_BYTES)));
+        Provider provider =
+                new Provider(
+                        new ProviderCalls(
+                                core.outbound().http(HttpOptions.trusting(settings.caFile()))),
+                        settings.issuer(),
+                        core.clock());
+        OidcClient oidc = new OidcClient(settings.client(), provider, key, core.clock(), random);
+        return new Login(
+                new OidcLogin(
+                        settings.displayName(),
+                        provider,
+                        oidc,
+                        settings.roles(),
+                        stores,
+                        core.bus()::publish,
+                        core.clock()),
+                provider);
+    }
+
     /** Puts credentials there before anybody is let in. */
     static TokenIssuer issuer(Core core) {
         return new TokenIssuer(
@@ -111,7 +148,7 @@ final class AuthCapability implements Capability {
 
     private void addHandlers(
             ServerSettings settings, Core core, Transactions<People.Stores> stores) {
-        Optional<OidcLogin> oidc = singleSignOn.map(SingleSignOn.Login::login);
+        Optional<OidcLogin> oidc = singleSignOn.map(Login::login);
         AuditLog audit = CountedLogins.of(new AuditLogPg(core.database()), core.metrics());
         URI url = settings.web().publicUrl();
         AuthHandlers.Site site =

@@ -30,7 +30,10 @@ import dev.myriarch.install.io.LocalBundles;
 import dev.myriarch.install.io.ReleaseBundles;
 import dev.myriarch.metrics.Counter;
 import dev.myriarch.release.pg.ReleaseStorePg;
+import dev.myriarch.rollout.pg.RolloutStorePg;
 import dev.myriarch.sigstore.TrustedRoot;
+import dev.myriarch.system.pg.KeyValueStorePg;
+import dev.myriarch.version.pg.VersionSelectionStorePg;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -126,7 +129,10 @@ final class InstallCapability implements Capability {
                         new HostPlanner.Ports(
                                 core.repository().snapshot()::current,
                                 core.versions().targets()::of,
-                                VersionStates.of(core),
+                                new VersionStates(
+                                        new VersionSelectionStorePg(core.database()),
+                                        new KeyValueStorePg(core.database(), core.clock()),
+                                        new RolloutStorePg(core.database())),
                                 (distribution, version) ->
                                         releases.find(distribution, version).isPresent(),
                                 others.artifacts(),

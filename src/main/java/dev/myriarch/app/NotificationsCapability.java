@@ -82,7 +82,8 @@ final class NotificationsCapability implements Capability {
                         new PendingReleases(values), new ReleaseStorePg(core.database()), notifier);
         troubles =
                 new Troubles(
-                        settings,
+                        new Troubles.OfflineThreshold(
+                                settings.offlinePercent(), settings.offlineFor()),
                         notifier,
                         () -> core.stores().repository().gitops().status(),
                         new OfflineAgentsPg(core.database()),
@@ -122,19 +123,19 @@ final class NotificationsCapability implements Capability {
 
     /** A release was found, or it turned out what it breaks. */
     void tellOfReleases() {
-        releaseNotices.tell();
+        releaseNotices.sendPending();
     }
 
     /** Something was decided about a rollout. */
     void tellOfRollouts() {
-        notices.tell();
+        notices.sendPending();
     }
 
     private void look() {
         Instant now = core.clock().instant();
-        notices.tell();
-        releaseNotices.tell();
-        troubles.look(now);
+        notices.sendPending();
+        releaseNotices.sendPending();
+        troubles.evaluate(now);
         AuditEntry.Link end = auditChain.head();
         if (end.position() > 0) {
             notifier.send(Notices.auditEnd(end.position() + ":" + end.hash(), now));

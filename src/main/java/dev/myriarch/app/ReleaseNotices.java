@@ -20,8 +20,8 @@ final class ReleaseNotices {
         this.notifier = notifier;
     }
 
-    /** Begins to say whatever nobody has said yet. */
-    void tell() {
+    /** Starts sending every pending notification. */
+    void sendPending() {
         for (PendingReleases.Pending each : pending.list()) {
             releases.find(each.distribution(), each.version())
                     .map(release -> Notices.release(release, each.at()))

@@ -23,10 +23,10 @@ final class RolloutNotices {
         this.notifier = notifier;
     }
 
-    /** Begins to say whatever nobody has said yet. */
-    void tell() {
+    /** Starts sending every pending notification. */
+    void sendPending() {
         for (PendingNotices.Pending each : pending.list()) {
-            // Nobody is told of some kinds, and rollouts that are gone are nobody's concern.
+            // Some kinds have no notification, and neither have deleted rollouts.
             message(each)
                     .ifPresentOrElse(
                             message -> notifier.send(message, () -> pending.remove(each)),

@@ -1,19 +1,12 @@
 package dev.myriarch.app;
 
-import dev.myriarch.auth.AuthServices;
-import dev.myriarch.auth.OidcLogin;
 import dev.myriarch.auth.Role;
 import dev.myriarch.auth.RoleMapping;
-import dev.myriarch.auth.oidc.OidcClient;
 import dev.myriarch.auth.oidc.OidcSettings;
-import dev.myriarch.auth.oidc.Provider;
 import dev.myriarch.base.Secret;
 import dev.myriarch.config.OidcConfig;
-import dev.myriarch.outbound.HttpOptions;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -34,9 +27,6 @@ record SingleSignOn(
         RoleMapping roles,
         Optional<Path> caFile,
         Optional<Secret> cookieKey) {
-    private static final String COOKIE_KEY = "auth/login-cookie-key";
-    private static final int KEY_BYTES = 32;
-
     /** Empty when it is off. */
     static Optional<SingleSignOn> of(OidcConfig oidc, URI publicUrl) {
         if (!oidc.enabled()) {
@@ -85,35 +75,5 @@ record SingleSignOn(
     /** Mail addresses are compared in small letters; a subject is what the provider writes. */
     private static String userName(String name) {
         return name.contains("@") ? name.toLowerCase(Locale.ROOT) : name;
-    }
-
-    /** The sign-in, and the provider that a job looks at. */
-    record Login(OidcLogin login, Provider provider) {}
-
-    Login login(Core core, AuthServices.Stores stores) {
-        SecureRandom random = new SecureRandom();
-        byte[] key =
-                cookieKey
-                        .map(secret -> secret.reveal().getBytes(StandardCharsets.UTF_8))
-                        .orElseGet(() ->
-                                stores.keyValues()
-                                        .findOrCreate(
-                                                COOKIE_KEY, () -> random.generateSeed(KEY_BYTES)));
-        Provider provider =
-                new Provider(
-                        new ProviderCalls(core.outbound().http(HttpOptions.trusting(caFile))),
-                        issuer,
-                        core.clock());
-        OidcClient oidc = new OidcClient(client, provider, key, core.clock(), random);
-        return new Login(
-                new OidcLogin(
-                        displayName,
-                        provider,
-                        oidc,
-                        roles,
-                        stores,
-                        core.bus()::publish,
-                        core.clock()),
-                provider);
     }
 }

@@ -23,39 +23,47 @@ import java.util.function.Supplier;
 final class Troubles {
     private static final int PERCENT = 100;
 
-    /** A single host is not many, however small its fleet is. */
-    private static final int MANY = 2;
+    /** A single offline host raises no alert, however small its fleet is. */
+    private static final int MIN_OFFLINE_AGENTS = 2;
 
     /** What a rollout may be late in addition to everything that it waits for. */
     private static final Duration MARGIN = Duration.ofMinutes(5);
 
-    private final ServerSettings.Notifications settings;
+    private final OfflineThreshold threshold;
     private final Notifier notifier;
     private final Supplier<GitopsStatus> gitops;
     private final OfflineAgentsPg offline;
     private final RolloutStore rollouts;
 
+    /**
+     * When the offline agents of a fleet raise an alert.
+     *
+     * @param percent minimum share of the fleet
+     * @param duration how long these agents must have been offline
+     */
+    record OfflineThreshold(int percent, Duration duration) {}
+
     Troubles(
-            ServerSettings.Notifications settings,
+            OfflineThreshold threshold,
             Notifier notifier,
             Supplier<GitopsStatus> gitops,
             OfflineAgentsPg offline,
             RolloutStore rollouts) {
-        this.settings = settings;
+        this.threshold = threshold;
         this.notifier = notifier;
         this.gitops = gitops;
         this.offline = offline;
         this.rollouts = rollouts;
     }
 
-    void look(Instant now) {
+    void evaluate(Instant now) {
         GitopsStatus status = gitops.get();
         if (status.state().equals("error")
                 && (!status.message().isEmpty()
                         || status.issues().stream().anyMatch(Issue::isError))) {
             notifier.send(Notices.syncFailed(status, now));
         }
-        offline.count(now.minus(settings.offlineFor())).forEach(fleet -> look(fleet, now));
+        offline.count(now.minus(threshold.duration())).forEach(fleet -> evaluate(fleet, now));
         rollouts.live().stream()
                 .filter(rollout -> isStuck(rollout, now))
                 .forEach(rollout ->
@@ -67,12 +75,12 @@ final class Troubles {
                                         now)));
     }
 
-    private void look(OfflineAgentsPg.Fleet fleet, Instant now) {
+    private void evaluate(OfflineAgentsPg.Fleet fleet, Instant now) {
         Notification notice =
                 Notices.offline(
-                        fleet.name(), fleet.gone(), fleet.total(), settings.offlineFor(), now);
-        if (fleet.gone() >= MANY
-                && fleet.gone() * PERCENT >= fleet.total() * settings.offlinePercent()) {
+                        fleet.name(), fleet.gone(), fleet.total(), threshold.duration(), now);
+        if (fleet.gone() >= MIN_OFFLINE_AGENTS
+                && fleet.gone() * PERCENT >= fleet.total() * threshold.percent()) {
             notifier.send(notice);
         } else {
             notifier.forget(notice);

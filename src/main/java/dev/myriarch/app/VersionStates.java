@@ -5,24 +5,14 @@ import dev.myriarch.rollout.Rollout;
 import dev.myriarch.rollout.RolloutKind;
 import dev.myriarch.rollout.RolloutStore;
 import dev.myriarch.rollout.pg.PlannedTargets;
-import dev.myriarch.rollout.pg.RolloutStorePg;
 import dev.myriarch.system.KeyValueStore;
-import dev.myriarch.system.pg.KeyValueStorePg;
 import dev.myriarch.version.VersionSelection;
 import dev.myriarch.version.VersionSelectionStore;
-import dev.myriarch.version.pg.VersionSelectionStorePg;
 import java.util.Optional;
 
 /** Reads what the database says of the version of a fleet, one after the other. Thread-safe. */
 record VersionStates(VersionSelectionStore selections, KeyValueStore planned, RolloutStore rollouts)
         implements VersionState.Source {
-    static VersionStates of(Core core) {
-        return new VersionStates(
-                new VersionSelectionStorePg(core.database()),
-                new KeyValueStorePg(core.database(), core.clock()),
-                new RolloutStorePg(core.database()));
-    }
-
     /** Not in one transaction: the rollout has to be read after the record of the planner. */
     @Override
     public VersionState read(String fleet) {

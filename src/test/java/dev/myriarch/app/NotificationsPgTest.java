@@ -101,12 +101,12 @@ class NotificationsPgTest {
     private void look() {
         try (Notifier notifier = notifier()) {
             new Troubles(
-                            new ServerSettings.Notifications(List.of(), 50, PATIENCE),
+                            new Troubles.OfflineThreshold(50, PATIENCE),
                             notifier,
                             () -> new GitopsStorePg(lab.database()).status(),
                             new OfflineAgentsPg(lab.database()),
                             lab.rollouts())
-                    .look(lab.clock().instant());
+                    .evaluate(lab.clock().instant());
         }
     }
 
@@ -223,7 +223,7 @@ class NotificationsPgTest {
                 });
         heard.clear();
         try (Notifier notifier = notifier()) {
-            new RolloutNotices(new PendingNotices(values), lab.rollouts(), notifier).tell();
+            new RolloutNotices(new PendingNotices(values), lab.rollouts(), notifier).sendPending();
         }
         return List.copyOf(heard);
     }
@@ -248,7 +248,7 @@ class NotificationsPgTest {
 
         for (int leader = 0; leader < 2; leader++) {
             try (Notifier notifier = notifier()) {
-                new ReleaseNotices(pending, releases, notifier).tell();
+                new ReleaseNotices(pending, releases, notifier).sendPending();
             }
         }
         assertThat(heard).containsExactly("release.new: otelcol-contrib 0.150.0 is out");
@@ -267,12 +267,12 @@ class NotificationsPgTest {
 
         Notifier stopped = notifier();
         stopped.close();
-        new RolloutNotices(pending, lab.rollouts(), stopped).tell();
+        new RolloutNotices(pending, lab.rollouts(), stopped).sendPending();
         assertThat(pending.list()).as("nobody took it").hasSize(1);
 
         for (int leader = 0; leader < 2; leader++) {
             try (Notifier notifier = notifier()) {
-                new RolloutNotices(pending, lab.rollouts(), notifier).tell();
+                new RolloutNotices(pending, lab.rollouts(), notifier).sendPending();
             }
         }
         assertThat(heard).containsExactly("rollout.started: A rollout started in f");
