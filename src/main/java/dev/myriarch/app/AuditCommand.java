@@ -17,7 +17,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Commands for the audit log. They read the database and need no server. */
+/**
+ * {@code myriarchd audit}: commands for the audit log. They read the database and need no server.
+ */
 @Command(
         name = "audit",
         description = "Checks the audit log.",

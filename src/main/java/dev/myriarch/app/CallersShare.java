@@ -8,8 +8,9 @@ import dev.myriarch.http.ApiResponse;
 import java.io.IOException;
 
 /**
- * Leaves connections to agents and the leader, however much callers ask for: also for what is read
- * while an answer is sent, which is after its handler has returned.
+ * Runs API requests within the callers' quota of the database pool, so that connections remain for
+ * agents and the leader. The quota also covers what a streamed response reads after its handler has
+ * returned.
  */
 final class CallersShare implements ApiFilter {
     private final PooledDatabase database;

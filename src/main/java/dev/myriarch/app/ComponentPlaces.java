@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds where Git has the settings of components, by explaining the collector that has them. */
+/**
+ * Finds the file and line in Git that configure a component, from the provenance of the rendered
+ * configuration of a collector that uses it.
+ */
 final class ComponentPlaces implements ChangePlaces {
     private final AgentStore agents;
     private final AssignmentService assignment;

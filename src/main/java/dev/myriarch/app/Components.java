@@ -6,7 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The started parts of a server, stopped in the opposite order. Confined to the thread that starts.
+ * Stops the started components of a server in reverse order. Confined to the thread that starts
+ * them.
  */
 final class Components implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Components.class.getName());

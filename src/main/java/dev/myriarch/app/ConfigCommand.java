@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Looks at settings without starting anything. */
+/** {@code myriarchd config}: validates and prints settings without starting a server. */
 @Command(
         name = "config",
         description = "Checks and shows the server settings.",

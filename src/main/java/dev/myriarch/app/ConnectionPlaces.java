@@ -5,14 +5,14 @@ import dev.myriarch.config.Config;
 import java.lang.management.ManagementFactory;
 
 /**
- * How many connections the listener takes. Each is an open file, and a process without any left can
- * neither reach its database nor load what it needs to say so.
+ * How many connections the listener accepts, derived from the limit on open files. A process
+ * without free file descriptors can neither reach its database nor load the classes that report it.
  *
  * @param agents WebSockets
  * @param others browsers, polls, probes, downloads, and agents that are told to wait
  */
 record ConnectionPlaces(int agents, int others) {
-    private static final int MOST_OTHERS = 2000;
+    private static final int MAX_OTHERS = 2000;
 
     /** Libraries, selectors, the repository and calls to others. */
     private static final int OWN_FILES = 200;
@@ -37,6 +37,6 @@ record ConnectionPlaces(int agents, int others) {
         long free = Math.max(files / 5, files - OWN_FILES - databaseConnections);
         int agents = Math.clamp(free - Math.max(16, free / 16), 1, wantedAgents);
         // A download has its file open too.
-        return new ConnectionPlaces(agents, Math.clamp((free - agents) / 2, 8, MOST_OTHERS));
+        return new ConnectionPlaces(agents, Math.clamp((free - agents) / 2, 8, MAX_OTHERS));
     }
 }

@@ -9,7 +9,7 @@ import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
 import java.io.IOException;
 
-/** A database that does not answer is no mistake of the server: the caller may try again. */
+/** Turns a transient database failure into a 503 response, so that the client retries. */
 final class DatabaseOutage implements ApiFilter {
     @Override
     public ApiResponse filter(ApiRequest request, ApiHandler next) throws IOException {

@@ -7,7 +7,8 @@ import dev.myriarch.rollout.Outside;
 import dev.myriarch.rollout.RolloutId;
 
 /**
- * The calls of rollouts to other systems: to executors, and for the checks of waves. Thread-safe.
+ * Dispatches the external effects of rollouts: updates and notices to the executors, queries to the
+ * checks of waves. Thread-safe.
  */
 record OutsideCalls(ExecutorCalls executors, CheckCalls checks) implements Outside {
     @Override

@@ -11,10 +11,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers the pages that people watch during a storm on threads of the operating system. A virtual
- * thread queues behind the agents' messages after each statement, and the overview has a dozen.
- * When all threads are taken, a request stays on its virtual thread. Comes first in a chain,
- * because scoped values stay behind. Thread-safe.
+ * Serves the requests that operators watch during a reconnect storm on platform threads. A virtual
+ * thread queues behind the agents' messages after each SQL statement, and the overview has a dozen.
+ * When all threads are busy, a request stays on its virtual thread. Must be the first filter,
+ * because scoped values do not follow to the other thread. Thread-safe.
  */
 final class OwnThreadFilter extends Filter {
     /** Only short reads, because they are not interrupted when the server stops. */

@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Calls the identity provider. Follows no redirects: they could lead secrets astray. */
+/**
+ * Calls the identity provider through the outbound client. Follows no redirects, which could leak
+ * secrets to another host.
+ */
 final class ProviderCalls implements ProviderHttp {
     /** The token of somebody in ten thousand groups has a quarter of the bytes. */
     private static final HttpCall.Limits LIMITS =

@@ -6,8 +6,8 @@ import dev.myriarch.release.ReleaseStore;
 import dev.myriarch.release.pg.PendingReleases;
 
 /**
- * Tells people of new releases, also of those that a replica stored which ended before it could say
- * so. Thread-safe.
+ * Sends the pending notifications of new releases, including those that a replica stored and did
+ * not send before it stopped. Thread-safe.
  */
 final class ReleaseNotices {
     private final PendingReleases pending;

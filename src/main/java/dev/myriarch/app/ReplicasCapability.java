@@ -75,7 +75,7 @@ final class ReplicasCapability implements Capability {
                                 BusEvent::isRare,
                                 event -> {
                                     if (event instanceof BusEvent.BusReconnected) {
-                                        times.databaseWasAway();
+                                        times.onDatabaseOutage();
                                         jobs.retryFailed();
                                     }
                                 }));

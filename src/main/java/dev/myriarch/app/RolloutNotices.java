@@ -9,8 +9,8 @@ import dev.myriarch.rollout.pg.PendingNotices;
 import java.util.Optional;
 
 /**
- * Tells people what was decided about rollouts, also by a replica that ended before it could say
- * so. Thread-safe.
+ * Sends the pending notifications of rollout decisions, including those that a replica stored and
+ * did not send before it stopped. Thread-safe.
  */
 final class RolloutNotices {
     private final PendingNotices pending;

@@ -14,12 +14,10 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 
-/**
- * Gives the lines of the log to the exporter, with the fields that {@link JsonLogFormatter} has.
- */
+/** Passes log records to the OTLP exporter, with the same fields as {@link JsonLogFormatter}. */
 final class SentLog extends Handler {
     /** Characters of a message or a stack trace. */
-    private static final int LONGEST = 16_384;
+    private static final int MAX_LENGTH = 16_384;
 
     private final Exporter exporter;
 
@@ -33,7 +31,7 @@ final class SentLog extends Handler {
         try {
             exporter.log(read(entry));
         } catch (RuntimeException e) {
-            // Whoever writes a line must not fail because of it.
+            // The code that logs must not fail because of the export.
             reportError("a line of the log cannot be sent", e, ErrorManager.FORMAT_FAILURE);
         }
     }
@@ -58,7 +56,7 @@ final class SentLog extends Handler {
     }
 
     private static String bounded(String text) {
-        return text.length() > LONGEST ? text.substring(0, LONGEST) + " …" : text;
+        return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + " …" : text;
     }
 
     @Override

@@ -3,23 +3,23 @@ package dev.myriarch.app;
 import java.util.logging.LogManager;
 
 /**
- * Keeps the log open until the end. The JDK's own manager removes all handlers in a shutdown hook
- * of its own, at the same time as ours stops the server, so nothing of the stop would be logged.
+ * A log manager that keeps its handlers during shutdown. The JDK's manager removes them in its own
+ * shutdown hook, which runs while ours stops the server, so the shutdown would not be logged.
  */
 public final class StandingLogManager extends LogManager {
-    private static volatile boolean standing;
+    private static volatile boolean keepsHandlers;
 
     /** For the JDK, which makes the only one. */
     public StandingLogManager() {}
 
     /** From now on the handlers stay. */
-    static void stand() {
-        standing = true;
+    static void keepHandlers() {
+        keepsHandlers = true;
     }
 
     @Override
     public void reset() {
-        if (!standing) {
+        if (!keepsHandlers) {
             super.reset();
         }
     }

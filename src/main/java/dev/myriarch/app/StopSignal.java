@@ -12,12 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Lets a server run until SIGTERM or SIGINT, and stops it in order. */
+/**
+ * Runs a server until SIGTERM, SIGINT or a failure that it reports, then shuts it down gracefully.
+ */
 final class StopSignal {
     private static final Logger LOG = System.getLogger(StopSignal.class.getName());
 
     /** For what ends after the listener: jobs, subscriptions, the database. */
-    private static final Duration REST = Duration.ofSeconds(20);
+    private static final Duration GRACE = Duration.ofSeconds(20);
 
     private StopSignal() {}
 
@@ -34,7 +36,7 @@ final class StopSignal {
      */
     static int run(Duration timeout, Function<Consumer<String>, ? extends AutoCloseable> start) {
         CountDownLatch stopped = new CountDownLatch(1);
-        CountDownLatch stop = stopOnSignal(stopped, timeout.plus(REST));
+        CountDownLatch stop = stopOnSignal(stopped, timeout.plus(GRACE));
         List<String> failures = new CopyOnWriteArrayList<>();
         Consumer<String> fail =
                 message -> {

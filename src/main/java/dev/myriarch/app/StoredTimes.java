@@ -9,9 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * Whether the times in the database can be compared with the present time. They cannot after the
- * clock jumped or the database was away, until every replica has written again when it last heard
- * of its agents. Thread-safe.
+ * Keeps agents from being marked lost on the basis of stale timestamps. After a clock jump or a
+ * database outage, the stored last-seen times cannot be compared with the current time until every
+ * replica has flushed its own again. Thread-safe.
  */
 final class StoredTimes {
     private static final Logger LOG = System.getLogger(StoredTimes.class.getName());
@@ -37,8 +37,8 @@ final class StoredTimes {
         this.comparableFrom = lastNanos;
     }
 
-    /** Nothing that was heard meanwhile is written yet. */
-    void databaseWasAway() {
+    /** The last-seen times from during the outage are not flushed yet. */
+    void onDatabaseOutage() {
         lock.lock();
         try {
             comparableFrom = nanoTime.getAsLong() + settle.toNanos();

@@ -17,8 +17,9 @@ import java.time.Instant;
 import java.util.function.Supplier;
 
 /**
- * Finds lasting problems that cause no event, and sends one notification for each. It reads only
- * stored state, so the next leader finds the same problems. Thread-safe.
+ * Checks for persistent problems that cause no event (a failing sync, many offline agents, a stuck
+ * rollout) and sends one notification for each. It reads only stored state, so the next leader
+ * finds the same problems. Thread-safe.
  */
 final class Troubles {
     private static final int PERCENT = 100;

@@ -29,10 +29,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The parts of {@link RolloutCapability} that are about the versions of fleets. */
+/** Builds the planner and handlers for fleet versions on behalf of {@link RolloutCapability}. */
 final class VersionParts {
-    /** How long somebody who chose a version waits for the leader. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** How long a request that selects a version waits for the leader. */
+    private static final Duration PLAN_TIMEOUT = Duration.ofSeconds(10);
 
     private final VersionPlans plans;
     private final VersionHandlers handlers;
@@ -81,7 +81,7 @@ final class VersionParts {
                         summary,
                         new VersionChoices(
                                 core.versions().transactions(), core.bus(), core.clock()),
-                        new PlannedChoice(selections, PATIENCE));
+                        new PlannedChoice(selections, PLAN_TIMEOUT));
     }
 
     /** Knows which fleets do not have a release. */

@@ -10,7 +10,10 @@ import dev.myriarch.version.VersionSelection;
 import dev.myriarch.version.VersionSelectionStore;
 import java.util.Optional;
 
-/** Reads what the database says of the version of a fleet, one after the other. Thread-safe. */
+/**
+ * Reads a fleet's version selection, planned target and live rollout from the database.
+ * Thread-safe.
+ */
 record VersionStates(VersionSelectionStore selections, KeyValueStore planned, RolloutStore rollouts)
         implements VersionState.Source {
     /** Not in one transaction: the rollout has to be read after the record of the planner. */

@@ -207,7 +207,7 @@ final class Admission {
     }
 
     private boolean isBehind(Optional<UUID> token, Instant now) {
-        return backlog.isLong() || silent.areTooManyFor(token, now);
+        return backlog.isOverloaded() || silent.areTooManyFor(token, now);
     }
 
     /** The listener looked at it when the connection began, and polls share one for a long time. */

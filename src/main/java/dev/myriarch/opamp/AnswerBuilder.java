@@ -20,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reconciles a session and fills the answer with what is owed. Thread-safe. */
+/** Reconciles a session and adds what is pending for the agent to its response. Thread-safe. */
 final class AnswerBuilder {
     private static final Logger LOG = System.getLogger("dev.myriarch.opamp");
 

@@ -15,7 +15,9 @@ import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.opamp.proto.ServerToAgentFlags;
 import java.time.Duration;
 
-/** Builds what goes to an agent. Every answer names the agent and our capabilities. */
+/**
+ * Builds {@code ServerToAgent} messages. Each has the instance UID and the server's capabilities.
+ */
 final class Answers {
     static final long FULL_STATE = ServerToAgentFlags.ServerToAgentFlags_ReportFullState_VALUE;
     static final long COMPONENTS =

@@ -7,47 +7,47 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * How much of what agents sent is being worked on. What a replica cannot keep up with waits for the
- * database until it fails, and comes again as a full report, so that less and less gets done.
- * Whoever would bring more work, newcomers and pushes, slows down before that. Neither stops,
- * because agents could bring that about. Thread-safe.
+ * Tracks the agent messages in progress, and slows down new connections and pushes when there are
+ * too many. Messages that a replica cannot keep up with wait for the database until they fail, and
+ * return as full reports, so that throughput collapses. Neither connections nor pushes stop
+ * completely, because agents could provoke that. Thread-safe.
  */
 final class Backlog {
     /** Enough to fill the groups in which agents are read and written. */
-    static final int MOST = 100;
+    static final int MAX_CONCURRENT = 100;
 
-    /** More than come with one {@link Beat} at the default rate, or with its burst. */
-    static final int LONG = 5 * MOST;
+    /** More than arrive in one {@link Beat} at the default rate, or with its burst. */
+    static final int OVERLOAD_THRESHOLD = 5 * MAX_CONCURRENT;
 
     /**
-     * An offer may be the way back from a bad configuration, so it goes first until reports wait
-     * this long.
+     * An offer may be the rollback of a bad configuration, so it goes first until reports wait this
+     * long.
      */
-    private static final Duration LATE = Duration.ofSeconds(10);
+    private static final Duration MAX_REPORT_DELAY = Duration.ofSeconds(10);
 
     /** Well below the time after which a silent agent counts as offline. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * A third of the memory that agents may fill; when all of it is taken, they lose their
      * connections.
      */
-    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 24;
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 24;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final int MOST_PAUSES = 50;
+    private static final int MAX_PAUSES = 50;
 
     private final AtomicInteger open = new AtomicInteger();
 
     private final AtomicLong openBytes = new AtomicLong();
-    private final Workplaces places = new Workplaces(MOST, PATIENCE);
+    private final Workplaces places = new Workplaces(MAX_CONCURRENT, ACQUIRE_TIMEOUT);
     private final Beat beat = new Beat(System::nanoTime, LockSupport::parkNanos);
 
-    Beat beat() {
+    Beat batchWindow() {
         return beat;
     }
 
-    /** Works on a message of this size when its turn has come. */
+    /** Processes a message of this size once it has a permit. */
     <T> T work(int bytes, Supplier<T> work) {
         begin(bytes);
         try {
@@ -67,23 +67,23 @@ final class Backlog {
         openBytes.addAndGet(-bytes);
     }
 
-    /** Messages and bursts that wait for their turn. */
+    /** Messages and bursts that wait for a permit. */
     int waiting() {
         return places.waiting();
     }
 
-    boolean holdsUpPushes() {
-        return places.delay().compareTo(LATE) > 0
-                || (open.get() > MOST && openBytes.get() > MOST_BYTES);
+    boolean delaysPushes() {
+        return places.delay().compareTo(MAX_REPORT_DELAY) > 0
+                || (open.get() > MAX_CONCURRENT && openBytes.get() > MAX_BYTES);
     }
 
-    boolean isLong() {
-        return open.get() > LONG;
+    boolean isOverloaded() {
+        return open.get() > OVERLOAD_THRESHOLD;
     }
 
     /** Waits while reports are late, for some seconds at most. */
-    void giveWay() {
-        for (int pause = 0; pause < MOST_PAUSES && holdsUpPushes(); pause++) {
+    void yieldToReports() {
+        for (int pause = 0; pause < MAX_PAUSES && delaysPushes(); pause++) {
             LockSupport.parkNanos(this, PAUSE.toNanos());
         }
     }

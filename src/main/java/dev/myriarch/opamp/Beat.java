@@ -9,16 +9,17 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Lets a crowd of agents move in step. A supervisor that gets a configuration sends five reports
- * within some milliseconds, and each would be a transaction of its own. After a short wait they are
- * one burst, and the bursts of all who waited share their statements. Without a crowd nobody waits.
- * Thread-safe.
+ * Delays agent reports until the next 250 ms boundary, so that they are written together. A
+ * supervisor that receives a configuration sends five reports within milliseconds, and each would
+ * be a transaction of its own. After the delay they are one batch, and the batches of all delayed
+ * connections share their statements. Active only while {@link CrowdMeter} detects a burst of
+ * reporting connections. Thread-safe.
  */
 final class Beat {
-    static final Duration EVERY = Duration.ofMillis(250);
+    static final Duration INTERVAL = Duration.ofMillis(250);
 
     /** Long enough for a collector to stop and start. */
-    static final Duration LEAST = Duration.ofMillis(50);
+    static final Duration MIN_DELAY = Duration.ofMillis(50);
 
     private final LongSupplier nanoTime;
     private final LongConsumer sleep;
@@ -29,7 +30,7 @@ final class Beat {
     /** Replicas on one machine share their clock, and shall not all work at the same moments. */
     private final long origin;
 
-    /** The beats that somebody waits for, by their time. */
+    /** The boundaries that a connection waits for, by their time. */
     private final Map<Long, CompletableFuture<Boolean>> awaited = new ConcurrentHashMap<>();
 
     /**
@@ -42,16 +43,16 @@ final class Beat {
         this.reporters = new CrowdMeter(nanoTime);
     }
 
-    /** Whether there is a crowd now; who asks does not add to it. */
-    boolean isCrowded() {
+    /** Whether a burst is in progress; the call does not count towards one. */
+    boolean isActive() {
         return reporters.isBurst();
     }
 
     /** The first one sets a timer and wakes the others: each timer would wake two threads. */
     private void awaitNext() {
         long now = nanoTime.getAsLong() - origin;
-        long every = EVERY.toNanos();
-        long at = Math.ceilDiv(now + LEAST.toNanos(), every) * every;
+        long interval = INTERVAL.toNanos();
+        long at = Math.ceilDiv(now + MIN_DELAY.toNanos(), interval) * interval;
         CompletableFuture<Boolean> own = new CompletableFuture<>();
         CompletableFuture<Boolean> first = awaited.putIfAbsent(at, own);
         if (first != null) {
@@ -66,22 +67,24 @@ final class Beat {
         }
     }
 
-    /** One connection, and confined to its reader. However much it sends, it is no crowd. */
+    /**
+     * One connection, and confined to its reader. However much it sends, it counts once a second.
+     */
     final class Member {
         private long countedIn = Long.MIN_VALUE;
 
-        /** Lets a report that has just come wait for the next beat; false without a crowd. */
+        /** Delays a new report until the next boundary; false, and no delay, outside a burst. */
         boolean await() {
             long second = reporters.second();
             if (countedIn != second) {
                 countedIn = second;
                 reporters.add();
             }
-            boolean isCrowded = isCrowded();
-            if (isCrowded) {
+            boolean isActive = isActive();
+            if (isActive) {
                 awaitNext();
             }
-            return isCrowded;
+            return isActive;
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.myriarch.opamp;
 import dev.myriarch.opamp.proto.AgentCapabilities;
 import dev.myriarch.opamp.proto.ServerCapabilities;
 
-/** Bit sets of the OpAMP capabilities. */
+/** The OpAMP capability bits that the server checks in agents, and those that it announces. */
 final class Capabilities {
     static final long ACCEPTS_REMOTE_CONFIG =
             AgentCapabilities.AgentCapabilities_AcceptsRemoteConfig_VALUE;

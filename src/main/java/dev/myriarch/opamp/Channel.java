@@ -3,7 +3,7 @@ package dev.myriarch.opamp;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import java.io.IOException;
 
-/** The way to an agent outside of answers. Thread-safe. */
+/** An agent's WebSocket, for messages that are not responses and for closing it. Thread-safe. */
 interface Channel {
     void send(ServerToAgent message) throws IOException;
 

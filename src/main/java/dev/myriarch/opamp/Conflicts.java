@@ -11,7 +11,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Tells what came of claims on an instance UID that were turned away. Thread-safe. */
+/**
+ * Records rejected claims on an instance UID: on the agent, in its events and in the audit log.
+ * Thread-safe.
+ */
 final class Conflicts {
     private static final Logger LOG = System.getLogger("dev.myriarch.opamp");
 
@@ -29,16 +32,16 @@ final class Conflicts {
 
     /** Counts a claim; at most once a minute it is stored, and less often it is an event. */
     void add(AgentId id, Peer peer, String text, Instant now) {
-        RecentConflicts.News news = recent.add(id, now);
-        if (news.claims() == 0) {
+        RecentConflicts.Outcome outcome = recent.add(id, now);
+        if (outcome.claims() == 0) {
             return;
         }
         boolean recorded = false;
         try {
             // No hit: the UID belongs to a row that was deleted meanwhile.
-            boolean known = store.recordConflict(id, news.claims(), text, now);
-            if (news.event() && known) {
-                tell(id, peer, text, now);
+            boolean known = store.recordConflict(id, outcome.claims(), text, now);
+            if (outcome.event() && known) {
+                report(id, peer, text, now);
             }
             recorded = true;
         } finally {
@@ -48,7 +51,7 @@ final class Conflicts {
         }
     }
 
-    private void tell(AgentId id, Peer peer, String text, Instant now) {
+    private void report(AgentId id, Peer peer, String text, Instant now) {
         LOG.log(Level.WARNING, "agent {0}: identity conflict, {1}", id, text);
         writer.refused(
                 id,

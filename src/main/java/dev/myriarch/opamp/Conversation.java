@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is said on one WebSocket, or in one poll. It speaks for one agent, plus the UIDs that the
- * server issued on it; with a multiplexing token for many. Confined to the thread that reads.
+ * Dispatches the messages of one WebSocket, or of one poll, to their agents' sessions. A connection
+ * represents one agent, plus the UIDs that the server issued on it; with a multiplexing token, many
+ * agents. Confined to the reading thread.
  */
 final class Conversation {
     private static final Duration RETRY = Duration.ofSeconds(30);
@@ -58,8 +59,8 @@ final class Conversation {
         this.clock = clock;
     }
 
-    Backlog backlog() {
-        return manager.backlog();
+    Backlog backpressure() {
+        return manager.backpressure();
     }
 
     /** How a message is answered. */

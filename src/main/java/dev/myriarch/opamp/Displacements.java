@@ -11,14 +11,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Tells two machines with one instance UID and one host name from one machine that connects again.
- * Two of them displace each other for ever, and both go on speaking. One machine speaks on its new
- * connection only, with sequence numbers that go on, or that begin anew after a restart.
- * Thread-safe and bounded; agents that were not displaced for the longest time are forgotten first.
+ * Detects two hosts with the same instance UID and host name that keep replacing each other's
+ * session on this replica. A single host that reconnects reports on its new connection only, and
+ * its sequence numbers continue, or start again after a restart. Thread-safe and bounded; the least
+ * recently replaced agents are evicted first.
  */
 final class Displacements {
-    /** This one within {@link #WINDOW} is not let happen. */
-    private static final int TOO_MANY = 4;
+    /** So many replacements within {@link #WINDOW} indicate a clone. */
+    private static final int FLAP_THRESHOLD = 4;
 
     /** As many of them have to go back in the sequence numbers. */
     private static final int BACKWARD = 2;
@@ -36,7 +36,7 @@ final class Displacements {
     /** Where clients begin to count. */
     private static final long FIRST_SEQUENCE = 1;
 
-    private static final int REMEMBERED = 1000;
+    private static final int MAX_AGENTS = 1000;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<AgentId, Deque<Displacement>> recent = new LinkedHashMap<>(16, 0.75f, true);
@@ -85,7 +85,7 @@ final class Displacements {
             if (known.size() > POLLS_SET_BACK) {
                 known.removeFirst();
             }
-            if (setBack.size() > REMEMBERED) {
+            if (setBack.size() > MAX_AGENTS) {
                 setBack.remove(setBack.keySet().iterator().next());
             }
             return known.size() >= POLLS_SET_BACK;
@@ -105,15 +105,15 @@ final class Displacements {
             Deque<Displacement> known = recent.computeIfAbsent(id, _ -> new ArrayDeque<>());
             known.removeIf(d -> !latest.at().isBefore(d.at().plus(WINDOW)));
             known.addLast(latest);
-            if (known.size() > TOO_MANY) {
+            if (known.size() > FLAP_THRESHOLD) {
                 known.removeFirst();
             }
-            if (recent.size() > REMEMBERED) {
+            if (recent.size() > MAX_AGENTS) {
                 recent.remove(recent.keySet().iterator().next());
             }
             // The machine that counts lower is the younger one; the other may connect again.
             return latest.backward()
-                    && known.size() >= TOO_MANY
+                    && known.size() >= FLAP_THRESHOLD
                     && known.stream().filter(Displacement::backward).count() >= BACKWARD;
         } finally {
             lock.unlock();

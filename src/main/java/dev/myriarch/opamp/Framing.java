@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Messages as bytes (OpAMP specification, "WebSocket Message Format"): on a WebSocket an unsigned
- * varint of value 0, then the protobuf message; over plain HTTP the protobuf message alone.
+ * Decodes and encodes OpAMP messages (OpAMP specification, "WebSocket Message Format"): on a
+ * WebSocket an unsigned varint of value 0, then the protobuf message; over plain HTTP the protobuf
+ * message alone.
  */
 final class Framing {
     /** Health trees and attributes nest; nothing real comes near. */

@@ -5,7 +5,9 @@ import dev.myriarch.base.Value;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Identity of a health tree, whatever the order in which the database keeps its keys. */
+/**
+ * The SHA-256 of a health tree, independent of the order in which the database returns its keys.
+ */
 final class HealthPrint {
     private HealthPrint() {}
 

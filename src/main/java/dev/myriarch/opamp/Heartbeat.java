@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Reads the one message that comes all the time, without what a whole AgentToServer takes: it holds
- * the instance UID, the sequence number and the capabilities, in this order and no more. For
- * everything else there are {@link Framing} and {@link MessageMapper}.
+ * Parses a heartbeat, the most frequent message, without building an {@code AgentToServer}. It
+ * accepts only the instance UID, the sequence number and the capabilities, in this order. Every
+ * other message goes through {@link Framing} and {@link MessageMapper}.
  */
 final class Heartbeat {
     private static final int HEADER = 0;

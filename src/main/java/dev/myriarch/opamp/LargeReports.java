@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Keeps large reports off the carriers of virtual threads. Looking for secrets in a hostile
- * megabyte takes seconds, and nothing interrupts a virtual thread that computes: a few such reports
- * would stall all other agents, the probes and the leader's lease. Thread-safe.
+ * Limits how many large reports are parsed at once, and runs them on platform threads. Redacting a
+ * hostile megabyte takes seconds, and a virtual thread that computes is not preempted: a few such
+ * reports would stall all other agents, the probes and the leader's lease. Thread-safe.
  */
 final class LargeReports {
     /** More than a supervisor usually sends at once. */
     static final int LARGE = 16 << 10;
 
-    /** From so many on, those who wait for a turn leave their places to others. */
-    private static final int LONG_LINE = Backlog.MOST / 4;
+    /** From this queue length on, a waiting report releases its message permit. */
+    private static final int LONG_QUEUE = Backlog.MAX_CONCURRENT / 4;
 
     private final Turns turns =
             new Turns(Runtime.getRuntime().availableProcessors(), Duration.ofSeconds(30));
@@ -50,8 +50,8 @@ final class LargeReports {
         if (!isLarge) {
             return reading.get();
         }
-        if (turns.waiting() >= LONG_LINE) {
-            Workplaces.stepAside();
+        if (turns.waiting() >= LONG_QUEUE) {
+            Workplaces.releasePermit();
         }
         return turns.take(reading);
     }

@@ -45,7 +45,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
     private volatile boolean closing;
     private volatile Optional<Presence.Ending> credentialEnded = Optional.empty();
     private int malformed;
-    private boolean isInCrowd;
+    private boolean isBatched;
 
     /**
      * @param conversation builds the conversation on this channel
@@ -63,7 +63,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
         this.memory = memory;
         this.metrics = metrics;
         this.conversation = conversation.apply(new Handle());
-        this.beat = this.conversation.backlog().beat().new Member();
+        this.beat = this.conversation.backpressure().batchWindow().new Member();
         this.onOpened = onOpened;
         this.onMessage = onMessage;
         this.onClosed = onClosed;
@@ -105,20 +105,21 @@ final class OpampConnection implements WebSocketHandler, Channel {
         }
         // The first message after a reconnection looks like a heartbeat, but has to be stored.
         boolean isReport = !conversation.hasBegun() || Heartbeat.read(bytes).isEmpty();
-        isInCrowd = isReport && beat.await();
+        isBatched = isReport && beat.await();
         return true;
     }
 
     @Override
     public void burst(List<byte[]> messages) {
         onMessage.run();
-        Crowd.run(isInCrowd, () -> replyToAll(new ArrayDeque<>(messages)));
+        Crowd.run(isBatched, () -> replyToAll(new ArrayDeque<>(messages)));
     }
 
     private void replyToAll(Queue<byte[]> open) {
         while (!open.isEmpty()) {
             int bytes = open.stream().mapToInt(message -> message.length).sum();
-            Runnable reply = conversation.backlog().work(bytes, () -> replyInTurn(open, bytes));
+            Runnable reply =
+                    conversation.backpressure().work(bytes, () -> replyInTurn(open, bytes));
             // Sending may wait for the agent, and others wait for their turn.
             reply.run();
         }
@@ -132,7 +133,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
             return () -> {};
         }
         if (memory.waiting(PeerMemory.Kind.AGENTS) > 0) {
-            Workplaces.stepAside();
+            Workplaces.releasePermit();
         }
         Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes);
         if (turn.isEmpty()) {

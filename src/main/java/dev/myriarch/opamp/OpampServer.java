@@ -61,14 +61,14 @@ public final class OpampServer implements AutoCloseable {
                 new Admission(
                         limits,
                         new AgentCredentials(ports.authenticator(), settings.certificateRequired()),
-                        manager.backlog(),
+                        manager.backpressure(),
                         ports.clock());
         metrics.gauges(
                 admission::connections,
                 () -> sessions.polling().size(),
                 sessions::size,
                 manager.pushes()::waiting,
-                manager.backlog()::waiting);
+                manager.backpressure()::waiting);
         this.mapper = new MessageMapper(ports.redactor(), limits.maxEffectiveConfigBytes());
         this.endpoint =
                 new OpampEndpoint(
@@ -306,7 +306,7 @@ public final class OpampServer implements AutoCloseable {
 
         @Override
         public ServerToAgent poll(CredentialWatch.Poll poll, AgentToServer wire) {
-            return manager.backlog().work(wire.getSerializedSize(), () -> answer(poll, wire));
+            return manager.backpressure().work(wire.getSerializedSize(), () -> answer(poll, wire));
         }
 
         private ServerToAgent answer(CredentialWatch.Poll poll, AgentToServer wire) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Where a message comes from, as far as it is stored with a description.
+ * The connection and replica that a message arrived on, as they are stored with the agent.
  *
  * @param replica that the agent is connected to
  * @param connection that the agent belongs to, as in {@link AgentWrite.Online}

@@ -6,11 +6,12 @@ import dev.myriarch.domain.Severity;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells which packages have another status than before. */
+/** Compares a package report with the stored one, and adds an event for each changed status. */
 final class PackageNews {
     private PackageNews() {}
 
-    static void tell(DecisionDraft draft, Optional<PackageReport> stored, PackageReport report) {
+    static void addEvents(
+            DecisionDraft draft, Optional<PackageReport> stored, PackageReport report) {
         report.packages()
                 .forEach((name, state) -> {
                     Optional<PackageReport.State> before =

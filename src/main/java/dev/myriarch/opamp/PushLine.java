@@ -3,46 +3,46 @@ package dev.myriarch.opamp;
 import java.util.concurrent.Semaphore;
 
 /**
- * Where pushes wait for the database: after an outage, or with a new revision, every agent of the
- * replica is owed one at the same moment. Messages of agents, people and jobs share the database
- * with them, so only a few pushes ask it at a time. Thread-safe and fair.
+ * Limits how many pushes use the database at once. After an outage or with a new revision, a push
+ * is pending for every agent of the replica, and agent messages, API requests and jobs need the
+ * same database. Thread-safe and fair.
  */
 final class PushLine {
-    private final Semaphore places;
+    private final Semaphore permits;
     private final Backlog backlog;
 
     /**
-     * @param atOnce pushes that may use the database at the same time
+     * @param maxConcurrent pushes that may use the database at the same time
      */
-    PushLine(int atOnce, Backlog backlog) {
+    PushLine(int maxConcurrent, Backlog backlog) {
         this.backlog = backlog;
-        places = new Semaphore(atOnce, true);
+        permits = new Semaphore(maxConcurrent, true);
     }
 
     /**
-     * Waits for a place and for the turn of a session; returns with both. Nobody keeps a place
-     * while he waits for a turn: a session whose peer takes nothing would hold up all the others.
+     * Acquires a permit and the session's lock. A push holds no permit while it waits for the lock:
+     * a peer that does not read would block all other pushes.
      */
     void enter(AgentSession session) {
         while (true) {
-            places.acquireUninterruptibly();
+            permits.acquireUninterruptibly();
             // What is pushed is answered with several reports.
-            backlog.giveWay();
+            backlog.yieldToReports();
             if (session.turn.tryLock()) {
                 return;
             }
-            places.release();
+            permits.release();
             session.awaitTurn();
         }
     }
 
-    /** Gives the place back; the turn stays. */
+    /** Releases the permit; the session's lock stays held. */
     void leave() {
-        places.release();
+        permits.release();
     }
 
-    /** Pushes that wait for a place. */
+    /** Pushes that wait for a permit. */
     int waiting() {
-        return places.getQueueLength();
+        return permits.getQueueLength();
     }
 }

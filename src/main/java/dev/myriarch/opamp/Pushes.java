@@ -16,7 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Sends agents what they are owed without being asked. Thread-safe. */
+/**
+ * Sends pending offers and commands to agents on a WebSocket without waiting for their next
+ * message. Thread-safe.
+ */
 final class Pushes {
     private static final Logger LOG = System.getLogger("dev.myriarch.opamp");
 
@@ -51,7 +54,7 @@ final class Pushes {
         this.processor = processor;
         this.metrics = metrics;
         this.line = new PushLine(AT_ONCE, backlog);
-        this.beat = backlog.beat();
+        this.beat = backlog.batchWindow();
     }
 
     /** On a thread of its own, because a peer that takes nothing holds whoever sends to it. */
@@ -63,7 +66,7 @@ final class Pushes {
         }
     }
 
-    /** Pushes as soon as the line allows it; an agent that polls gets it with its next poll. */
+    /** Pushes as soon as the queue allows it; an agent that polls gets it with its next poll. */
     void queue(AgentSession session) {
         if (session.channel().isEmpty()) {
             session.wantRefresh();
@@ -74,7 +77,7 @@ final class Pushes {
 
     /** Sends what the agent is owed; for agents that poll, the next poll brings it. */
     void push(AgentSession session) {
-        Crowd.run(beat.isCrowded(), () -> sendTraced(session));
+        Crowd.run(beat.isActive(), () -> sendTraced(session));
     }
 
     private void sendTraced(AgentSession session) {
@@ -121,7 +124,7 @@ final class Pushes {
         }
     }
 
-    /** The part of a push that asks the database; gives the place in the line back. */
+    /** The part of a push that asks the database; releases the queue's permit. */
     private Optional<ServerToAgent> prepare(AgentSession session) {
         try {
             session.pushBegins();

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps a client that tries again and again from filling the events of an agent. Thread-safe and
- * bounded; what is forgotten is told once more.
+ * Limits how often an agent's UID conflicts are stored and become events, so that a retrying client
+ * cannot flood its history. Thread-safe and bounded; an evicted conflict is reported again.
  */
 final class RecentConflicts {
     private static final Duration QUIET = Duration.ofMinutes(10);
     private static final Duration UNSTORED = Duration.ofMinutes(1);
-    private static final int REMEMBERED = 1000;
+    private static final int MAX_AGENTS = 1000;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<AgentId, Recent> recent = new LinkedHashMap<>(16, 0.75f, true);
@@ -32,9 +32,9 @@ final class RecentConflicts {
      * @param claims to store, with those that were held back before; 0: nothing
      * @param event whether it is told as well
      */
-    record News(int claims, boolean event) {}
+    record Outcome(int claims, boolean event) {}
 
-    /** The conflict could not be recorded, so it is news the next time. */
+    /** The conflict could not be recorded, so it is reported the next time. */
     void forget(AgentId id) {
         lock.lock();
         try {
@@ -44,7 +44,7 @@ final class RecentConflicts {
         }
     }
 
-    News add(AgentId id, Instant now) {
+    Outcome add(AgentId id, Instant now) {
         lock.lock();
         try {
             Recent last = recent.getOrDefault(id, new Recent(Instant.MIN, Instant.MIN, 0));
@@ -57,10 +57,10 @@ final class RecentConflicts {
                             event ? now : last.told(),
                             store ? now : last.stored(),
                             store ? 0 : claims));
-            if (recent.size() > REMEMBERED) {
+            if (recent.size() > MAX_AGENTS) {
                 recent.remove(recent.keySet().iterator().next());
             }
-            return new News(store ? claims : 0, event);
+            return new Outcome(store ? claims : 0, event);
         } finally {
             lock.unlock();
         }

@@ -5,32 +5,32 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Tells those of a crowd who are refused when to come back, one after the other at the rate at
- * which they are let in. With the same wait for all, refusals would grow with the square of their
- * number. Not thread-safe.
+ * Spreads the {@code Retry-After} times of rejected handshakes, so that agents return at the rate
+ * at which they are admitted. With the same delay for all, the number of rejections would grow with
+ * the square of the number of agents. Not thread-safe.
  */
 final class ReturnTimes {
 
-    private final Duration least;
-    private final Duration between;
-    private final Duration most;
+    private final Duration min;
+    private final Duration spacing;
+    private final Duration max;
     private Instant next = Instant.MIN;
 
-    ReturnTimes(Duration least, OpampSettings.Limits limits) {
-        this.least = least;
-        this.between = Duration.ofSeconds(1).dividedBy(limits.connectRate());
-        this.most = least.plus(between.multipliedBy(limits.maxConnections()));
+    ReturnTimes(Duration min, OpampSettings.Limits limits) {
+        this.min = min;
+        this.spacing = Duration.ofSeconds(1).dividedBy(limits.connectRate());
+        this.max = min.plus(spacing.multipliedBy(limits.maxConnections()));
     }
 
     /** In whole seconds. */
     Duration take(Instant now) {
 
-        // A line of more than have room holds some who did not wait: it begins anew.
-        if (next.isBefore(now.plus(least)) || next.isAfter(now.plus(most))) {
-            next = now.plus(least);
+        // A schedule beyond the connection limit includes clients that retried early: restart it.
+        if (next.isBefore(now.plus(min)) || next.isAfter(now.plus(max))) {
+            next = now.plus(min);
         }
         Duration wait = Duration.between(now, next).truncatedTo(ChronoUnit.SECONDS);
-        next = next.plus(between);
+        next = next.plus(spacing);
         return wait;
     }
 }

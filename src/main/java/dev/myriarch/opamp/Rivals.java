@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells two machines with one instance UID on two replicas from one machine that went from one to
- * the other. Nobody displaces the connection on the other replica, so both of them go on speaking.
- * A machine that moved is silent on its older connection, but for what was on its way: that comes
- * at once or in one burst. So an agent has to speak twice, each time well after what was before.
- * The older connection keeps the agent; the newer one gets a UID of its own. The database says
- * which connection is older, so both replicas answer alike, however their clocks differ.
+ * Detects two hosts that use one instance UID on two replicas, and distinguishes them from one host
+ * that moved to another replica.
  *
- * <p>An agent that polls may go round the replicas, so that it speaks here and there proves
- * nothing. But then messages are missing here, those that the other replica got. Where numbers
- * follow each other without a gap, from before the other replica heard the agent until after that,
- * there are two machines. So a replica whose polls have no gap says that it hears the agent, and
- * the other one looks at its own. Thread-safe.
+ * <p>A connection does not replace one on another replica, so two hosts both keep reporting. A host
+ * that moved is silent on its older connection, except for messages in flight, which arrive at once
+ * or in one burst. So an agent counts as a clone only after it has reported twice, each time well
+ * after the time before. The older connection keeps the agent, and the newer one gets a new UID.
+ * The database records which connection is older, so both replicas decide alike regardless of clock
+ * skew.
+ *
+ * <p>A polling agent may be balanced across replicas, so polls on two of them prove nothing. But
+ * each replica then sees gaps in the sequence numbers. A sequence without a gap, from before the
+ * other replica received a poll until after it, means two hosts. So a replica whose polls have no
+ * gap announces that it receives the agent, and the other replica checks its own sequence.
+ * Thread-safe.
  */
 final class Rivals {
     /** Messages that were on their way when the agent moved have arrived by then. */

@@ -111,7 +111,7 @@ final class SessionManager {
         return failures;
     }
 
-    Backlog backlog() {
+    Backlog backpressure() {
         return backlog;
     }
 
@@ -285,7 +285,7 @@ final class SessionManager {
      * take for stored what is not.
      */
     private void outlast(AgentSession older, AgentSession newer) {
-        stepAsideIfBusy(older);
+        releasePermitIfBusy(older);
         try {
             if (older.turn.tryLock(mostForOlder.toNanos(), TimeUnit.NANOSECONDS)) {
                 older.turn.unlock();
@@ -329,7 +329,7 @@ final class SessionManager {
      */
     Processed process(AgentSession session, Peer peer, List<AgentMessage> messages) {
         AgentMessage message = messages.getFirst();
-        stepAsideIfBusy(session);
+        releasePermitIfBusy(session);
         session.turn.lock();
         try {
             if (session.ended() || !sessions.isCurrent(session)) {
@@ -415,7 +415,7 @@ final class SessionManager {
 
     /** The connection of the agent is over. Only the current session takes it offline. */
     void end(AgentSession session, Presence.Ending ending) {
-        stepAsideIfBusy(session);
+        releasePermitIfBusy(session);
         session.turn.lock();
         try {
             pushes.forget(session);
@@ -471,9 +471,9 @@ final class SessionManager {
     }
 
     /** A push keeps the turn for as long as its agent does not read. */
-    private static void stepAsideIfBusy(AgentSession session) {
+    private static void releasePermitIfBusy(AgentSession session) {
         if (session.turn.isLocked()) {
-            Workplaces.stepAside();
+            Workplaces.releasePermit();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.myriarch.opamp;
 
-/** How an agent speaks with the server. */
+/** The two transports of OpAMP: WebSocket and plain HTTP polling. */
 enum Transport {
     WEBSOCKET,
     HTTP;

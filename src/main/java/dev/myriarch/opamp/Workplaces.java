@@ -6,30 +6,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Limits how many messages are worked on at once; the others wait in the order in which they came.
- * The scheduler of virtual threads is not fair: without a limit, a replica that is short of CPU
- * keeps starting new messages while its open transactions and its lease time out. Thread-safe.
+ * Limits how many agent messages are processed at once; the others wait for a permit in arrival
+ * order. The virtual thread scheduler is not fair: without a limit, a replica that is short of CPU
+ * keeps starting new messages while its open transactions and its lease time out.
+ *
+ * <p>The permit is bound to a scoped value, so that code further down the call stack can {@link
+ * #releasePermit} before it blocks. Thread-safe.
  */
 final class Workplaces {
-    private static final ScopedValue<Place> HELD = ScopedValue.newInstance();
+    private static final ScopedValue<Permit> HELD = ScopedValue.newInstance();
 
     private final Semaphore free;
-    private final Duration patience;
+    private final Duration acquireTimeout;
     private volatile long lastWait;
 
     /**
-     * @param patience after this time a message goes on without a place
+     * @param acquireTimeout after this time a message proceeds without a permit
      */
-    Workplaces(int most, Duration patience) {
-        this.free = new Semaphore(most, true);
-        this.patience = patience;
+    Workplaces(int maxConcurrent, Duration acquireTimeout) {
+        this.free = new Semaphore(maxConcurrent, true);
+        this.acquireTimeout = acquireTimeout;
     }
 
     /** Confined to the thread that took it. */
-    private final class Place {
-        private boolean isHeld = take();
+    private final class Permit {
+        private boolean isHeld = acquire();
 
-        void leave() {
+        void release() {
             if (isHeld) {
                 isHeld = false;
                 free.release();
@@ -38,18 +41,18 @@ final class Workplaces {
     }
 
     <T> T run(Supplier<T> work) {
-        Place place = new Place();
+        Permit permit = new Permit();
         try {
-            return ScopedValue.where(HELD, place).call(work::get);
+            return ScopedValue.where(HELD, permit).call(work::get);
         } finally {
-            place.leave();
+            permit.release();
         }
     }
 
-    /** Gives up the place of this thread, if any, before a wait that an agent can prolong. */
-    static void stepAside() {
+    /** Releases the permit of this thread, if any, before a wait that an agent can prolong. */
+    static void releasePermit() {
         if (HELD.isBound()) {
-            HELD.get().leave();
+            HELD.get().release();
         }
     }
 
@@ -57,20 +60,20 @@ final class Workplaces {
         return free.getQueueLength();
     }
 
-    /** How long the latest message has waited; zero when nobody waits. */
+    /** How long the latest message has waited; zero when none is waiting. */
     Duration delay() {
         return free.hasQueuedThreads() ? Duration.ofNanos(lastWait) : Duration.ZERO;
     }
 
-    private boolean take() {
-        long came = System.nanoTime();
+    private boolean acquire() {
+        long arrival = System.nanoTime();
         try {
-            return free.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return free.tryAcquire(acquireTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         } finally {
-            lastWait = System.nanoTime() - came;
+            lastWait = System.nanoTime() - arrival;
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Rollouts as an operator sees them and acts on them, through the API. */
+/** Reads rollouts and acts on them through the API, as an operator does. */
 record RolloutsSeen(ApiClient api) {
     private static final Duration SOON = Duration.ofMinutes(2);
 

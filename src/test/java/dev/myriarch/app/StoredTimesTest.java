@@ -40,7 +40,7 @@ class StoredTimesTest {
 
     @Test
     void outageOfTheDatabaseNeedsTimeToSettle() {
-        times.databaseWasAway();
+        times.onDatabaseOutage();
         pass(44);
         assertThat(times.areComparable()).isFalse();
         pass(1);

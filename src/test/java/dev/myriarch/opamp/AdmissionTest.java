@@ -136,7 +136,7 @@ class AdmissionTest {
     @Test
     void aReplicaThatIsBehindLetsNewcomersInSlowly() {
         Admission admission = admission(100, 50, 100, 0);
-        IntStream.rangeClosed(0, Backlog.LONG).forEach(_ -> backlog.begin(0));
+        IntStream.rangeClosed(0, Backlog.OVERLOAD_THRESHOLD).forEach(_ -> backlog.begin(0));
 
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
         assertThat(ask(admission)).isEqualTo(refused(429, 5, "busy"));

@@ -257,7 +257,7 @@ class AnswerNowPgTest {
                     .as("seed %d, step %d", seed, step)
                     .isEqualTo(plain.takeSaid());
         }
-        both(desk -> desk.desk.desk.flushAll());
+        both(desk -> desk.desk.manager.flushAll());
         assertThat(quick.desk.rows()).as("seed %d", seed).isEqualTo(plain.desk.rows());
         assertThat(quick.desk.bus.published())
                 .as("seed %d", seed)

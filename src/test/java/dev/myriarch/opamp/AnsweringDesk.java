@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One server and the newest connection to it, which offers each message to be answered at once
- * first, or never does. Confined to one test.
+ * A {@link Desk} and its newest connection, which either tries the fast path ({@link
+ * OpampConnection#answerNow}) first for each message, or never does. Confined to one test.
  */
 final class AnsweringDesk implements AutoCloseable {
     final Desk desk;
@@ -137,7 +137,7 @@ final class AnsweringDesk implements AutoCloseable {
     }
 
     void push(AgentId id) {
-        desk.sessions.find(id).ifPresent(desk.desk.pushes()::push);
+        desk.sessions.find(id).ifPresent(desk.manager.pushes()::push);
     }
 
     void refresh(AgentId id) {

@@ -55,10 +55,10 @@ class BeatTest {
     @Test
     void askingMakesNoCrowd() {
         for (int push = 0; push < 10 * CrowdMeter.THRESHOLD; push++) {
-            assertThat(beat.isCrowded()).isFalse();
+            assertThat(beat.isActive()).isFalse();
         }
         crowd();
-        assertThat(beat.isCrowded()).isTrue();
+        assertThat(beat.isActive()).isTrue();
     }
 
     @Test
@@ -69,8 +69,8 @@ class BeatTest {
             assertThat(beat.new Member().await()).isTrue();
             Duration pause = timers.removeFirst();
 
-            assertThat(pause).isBetween(Beat.LEAST, Beat.LEAST.plus(Beat.EVERY));
-            assertThat((nanos.get() - ORIGIN + pause.toNanos()) % Beat.EVERY.toNanos()).isZero();
+            assertThat(pause).isBetween(Beat.MIN_DELAY, Beat.MIN_DELAY.plus(Beat.INTERVAL));
+            assertThat((nanos.get() - ORIGIN + pause.toNanos()) % Beat.INTERVAL.toNanos()).isZero();
         }
     }
 

@@ -174,13 +174,13 @@ class BurstPgTest {
         Duration delay =
                 Await.present("a report under load", Duration.ofMinutes(1), this::delayUnderLoad);
 
-        assertThat(delay).isGreaterThanOrEqualTo(Beat.LEAST);
+        assertThat(delay).isGreaterThanOrEqualTo(Beat.MIN_DELAY);
     }
 
     /** Empty when the load, which is counted per second, expired during the measurement. */
     private Optional<Duration> delayUnderLoad() {
         byte[] report = AnsweringDesk.framed(health(Replay.SUPERVISOR, 1));
-        Beat beat = together.desk.desk.backlog().beat();
+        Beat beat = together.desk.manager.backpressure().batchWindow();
         try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int other = 0; other < 2 * CrowdMeter.THRESHOLD; other++) {
                 Future<Boolean> _ = others.submit(() -> beat.new Member().await());
@@ -196,7 +196,7 @@ class BurstPgTest {
                                 },
                                 Thread::startVirtualThread)
                         .join();
-        return beat.isCrowded() ? Optional.of(delay) : Optional.empty();
+        return beat.isActive() ? Optional.of(delay) : Optional.empty();
     }
 
     @Test

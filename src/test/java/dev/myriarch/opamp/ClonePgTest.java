@@ -373,11 +373,11 @@ class ClonePgTest {
             machine.conversation.end(Presence.Ending.of(DisconnectCause.NETWORK));
         }
         assertThat(desk.eventTypes(ID)).containsExactly("registered", "connected", "disconnected");
-        desk.desk.flushEvents();
+        desk.manager.flushEvents();
         assertThat(desk.eventTypes(ID)).hasSize(3);
         desk.clock.advance(Duration.ofMinutes(1));
-        desk.desk.flushEvents();
-        desk.desk.flushEvents();
+        desk.manager.flushEvents();
+        desk.manager.flushEvents();
         List<AgentEvent> events = AgentEvents.latest(desk.store, ID, MANY).reversed();
         assertThat(events)
                 .extracting(AgentEvent::type)

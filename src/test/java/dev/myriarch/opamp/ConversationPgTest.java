@@ -412,7 +412,7 @@ class ConversationPgTest {
 
     @Test
     void pollsUnderEverNewUidsLeavePlacesForConnections() {
-        for (int poll = 0; poll < Desk.SHARED_PLACES; poll++) {
+        for (int poll = 0; poll < Desk.SHARED_SESSIONS; poll++) {
             assertThat(isPollAnswered(new AgentId(new UUID(9, poll)))).isTrue();
         }
         assertThat(isPollAnswered(TWO)).isFalse();

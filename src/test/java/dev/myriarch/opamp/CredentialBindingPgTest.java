@@ -94,9 +94,9 @@ class CredentialBindingPgTest {
         assertThat(desk.eventTypes(ID)).containsOnlyOnce("identity_conflict");
 
         desk.clock.advance(Duration.ofMinutes(59));
-        assertThat(desk.desk.expire()).isEmpty();
+        assertThat(desk.manager.expire()).isEmpty();
         desk.clock.advance(Duration.ofMinutes(1));
-        assertThat(desk.desk.expire()).containsExactly(ID);
+        assertThat(desk.manager.expire()).containsExactly(ID);
         assertThat(desk.agent(ID).upkeep().conflict()).isEmpty();
     }
 

@@ -45,15 +45,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Agents of one fleet behind the desk of a replica, with the real assignment and everything on one
- * watched database.
+ * The agents of one fleet on one {@link SessionManager}, with the real assignment, on a database
+ * that records its statements.
  */
 final class Crowd implements AutoCloseable {
     final WatchedDatabase database;
 
     final GroupedDatabase grouped;
     final AgentStorePg reads;
-    final SessionManager desk;
+    final SessionManager manager;
     final AssignmentService assignment;
     private final DirectBus bus = new DirectBus();
     private final GitopsStorePg gitops;
@@ -105,7 +105,7 @@ final class Crowd implements AutoCloseable {
                         redactor,
                         new MetricRegistry(),
                         clock);
-        desk =
+        manager =
                 new SessionManager(
                         ports, TestSettings.of("r1"), sessions, new OpampMetrics(ports.metrics()));
     }
@@ -174,7 +174,7 @@ final class Crowd implements AutoCloseable {
                             Transport.WEBSOCKET,
                             Optional.empty()),
                     Optional.of(channel),
-                    desk,
+                    manager,
                     new MessageMapper(redactor, 1 << 20),
                     clock);
         }

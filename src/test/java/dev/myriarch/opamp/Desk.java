@@ -44,10 +44,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Everything behind the sockets, with an inventory that is empty at first. Confined to one test.
+ * A {@link SessionManager} with its stores and without sockets; the inventory starts empty.
+ * Confined to one test.
  */
 final class Desk implements AutoCloseable {
-    static final int SHARED_PLACES = 100;
+    static final int SHARED_SESSIONS = 100;
 
     static final AgentAuthentication.Accepted TOKEN =
             new AgentAuthentication.Accepted(
@@ -66,20 +67,20 @@ final class Desk implements AutoCloseable {
 
     final SettableClock clock = new SettableClock(Fixture.NOW);
 
-    /** What the desk asks. */
+    /** What the manager asks. */
     final WatchedDatabase database;
 
     /** What the test looks at and changes; it is not watched, and never out of reach. */
     final AgentStorePg store;
 
     private final Database unwatched;
-    final AgentSessions sessions = new AgentSessions(SHARED_PLACES, 1);
+    final AgentSessions sessions = new AgentSessions(SHARED_SESSIONS, 1);
     final Map<ConfigHash, byte[]> rendered = new HashMap<>();
     final List<AgentId> assigned = new ArrayList<>();
     final DirectBus bus = new DirectBus();
-    final SessionManager desk;
+    final SessionManager manager;
 
-    /** What updaters are offered; the desk is not told of changes. */
+    /** What updaters are offered; the manager is not told of changes. */
     final StoredPackages packages;
 
     final MetricRegistry registry = new MetricRegistry();
@@ -145,7 +146,7 @@ final class Desk implements AutoCloseable {
                         registry,
                         clock);
         metrics = new OpampMetrics(ports.metrics());
-        desk = new SessionManager(ports, settings, sessions, metrics);
+        manager = new SessionManager(ports, settings, sessions, metrics);
     }
 
     private Optional<byte[]> find(ConfigHash hash) {
@@ -244,7 +245,7 @@ final class Desk implements AutoCloseable {
         return new Conversation(
                 new Peer(credential, address, transport, Optional.empty()),
                 transport == Transport.HTTP ? Optional.empty() : Optional.of(channel),
-                desk,
+                manager,
                 new MessageMapper(redactor, 1 << 20),
                 clock);
     }

@@ -63,15 +63,15 @@ class FailedAssignmentPgTest {
         replay(desk, conversation, "websocket", "000", "000");
         desk.assignmentFails = false;
 
-        List<AgentSession> owed = desk.desk.pushes().takeOwed();
-        owed.forEach(desk.desk.pushes()::push);
+        List<AgentSession> owed = desk.manager.pushes().takeOwed();
+        owed.forEach(desk.manager.pushes()::push);
 
         assertThat(owed).extracting(AgentSession::id).containsExactly(SUPERVISOR);
         assertThat(desk.assigned).containsExactly(SUPERVISOR);
         assertThat(sent.messages)
                 .singleElement()
                 .satisfies(message -> assertThat(message.hasRemoteConfig()).isTrue());
-        assertThat(desk.desk.pushes().takeOwed()).isEmpty();
+        assertThat(desk.manager.pushes().takeOwed()).isEmpty();
     }
 
     @Test

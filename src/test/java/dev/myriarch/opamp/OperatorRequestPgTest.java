@@ -92,11 +92,11 @@ class OperatorRequestPgTest {
         Conversation conversation = connect();
         replay(conversation, "000", "107");
         requestRestart();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(1);
         isCommandAlone(sent.messages.getFirst());
         assertThat(lastEvent().type()).isEqualTo("restart_sent");
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(1);
 
         replay(conversation, "110", "118");
@@ -112,7 +112,7 @@ class OperatorRequestPgTest {
         Conversation conversation = connect();
         replay(conversation, "000", "107");
         requestRestart();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
 
         startAndRun(conversation);
         startAndRun(conversation);
@@ -140,7 +140,7 @@ class OperatorRequestPgTest {
         ConfigHash wanted = desk.render("a: 1\n");
         desk.desire(SUPERVISOR, wanted);
         requestRestart();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(2);
         assertThat(sent.messages.getFirst().hasRemoteConfig()).isTrue();
         isCommandAlone(sent.messages.getLast());
@@ -188,7 +188,7 @@ class OperatorRequestPgTest {
         first.end(Presence.Ending.of(DisconnectCause.NETWORK));
         requestRestart();
         desk.clock.advance(Duration.ofMinutes(4));
-        assertThat(desk.desk.expire()).isEmpty();
+        assertThat(desk.manager.expire()).isEmpty();
         Conversation second = connect();
         long next = lastSequence("107") + 1;
         // The first answer asks for everything, which must not get lost beside a command.
@@ -211,9 +211,9 @@ class OperatorRequestPgTest {
         conversation.end(Presence.Ending.of(DisconnectCause.NETWORK));
         requestRestart();
         desk.clock.advance(OperatorRequests.EXPIRY.plusSeconds(1));
-        assertThat(desk.desk.expire()).containsExactly(SUPERVISOR);
+        assertThat(desk.manager.expire()).containsExactly(SUPERVISOR);
         assertThat(lastEvent().type()).isEqualTo("restart_expired");
-        assertThat(desk.desk.expire()).isEmpty();
+        assertThat(desk.manager.expire()).isEmpty();
     }
 
     @Test
@@ -223,7 +223,7 @@ class OperatorRequestPgTest {
         long next = lastSequence("107") + 1;
         heartbeat(conversation, next, Fixture.CAPABILITIES & ~Capabilities.ACCEPTS_RESTART);
         requestRestart();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         assertThat(sent.messages).isEmpty();
         assertThat(lastEvent().type()).isEqualTo("restart_failed");
         assertThat(lastEvent().text()).contains("does not accept the command any more");
@@ -234,7 +234,7 @@ class OperatorRequestPgTest {
         Conversation conversation = connect();
         replay(conversation, "000", "023");
         requestRestart();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         // The health of a collector whose start fails.
         replay(conversation, "036", "036");
         assertThat(desk.eventTypes(SUPERVISOR)).contains("restart_failed");
@@ -246,7 +246,7 @@ class OperatorRequestPgTest {
         replay(conversation, "000", "107");
         long next = lastSequence("107") + 1;
         requestRestart();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         desk.clock.advance(RestartWatch.PATIENCE.minusSeconds(1));
         heartbeat(conversation, next);
         assertThat(desk.eventTypes(SUPERVISOR)).doesNotContain("restart_unconfirmed");
@@ -272,7 +272,7 @@ class OperatorRequestPgTest {
                 desk.conversation(Desk.TOKEN, "192.0.2.1", Transport.WEBSOCKET, broken);
         replay(conversation, "000", "107");
         requestRestart();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         assertThat(lastEvent().type()).isEqualTo("restart_failed");
         assertThat(lastEvent().text()).contains("the connection broke");
     }
@@ -284,15 +284,15 @@ class OperatorRequestPgTest {
         replay(conversation, "000", "107");
         desk.desire(SUPERVISOR, wanted);
         assertThat(AgentReports.failed(desk.store, SUPERVISOR, wanted)).isTrue();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         assertThat(sent.messages).isEmpty();
 
         assertThat(desk.store.requestResync(SUPERVISOR, desk.clock.instant())).isTrue();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(1);
         assertThat(sent.messages.getFirst().getFlags()).isEqualTo(Answers.FULL_STATE);
         assertThat(sent.messages.getFirst().hasRemoteConfig()).isTrue();
-        desk.desk.pushes().push(session());
+        desk.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(1);
         assertThat(desk.agent(SUPERVISOR).upkeep().resyncRequested()).isEmpty();
     }

@@ -47,7 +47,7 @@ class ReadOnlyPgTest {
         desk.desire(id, wanted);
         assertThat(desk.store.requestRestart(id, desk.clock.instant())).isTrue();
         AgentSession session = desk.sessions.find(id).orElseThrow();
-        desk.desk.pushes().push(session);
+        desk.manager.pushes().push(session);
         assertThat(sent.messages).isEmpty();
         session.wantRefresh();
         long next =
@@ -62,7 +62,7 @@ class ReadOnlyPgTest {
         assertThat(answer.hasCommand()).isFalse();
 
         desk.readOnly = false;
-        desk.desk.pushes().push(session);
+        desk.manager.pushes().push(session);
         assertThat(sent.messages).hasSize(2);
         assertThat(sent.messages.getFirst().getRemoteConfig().getConfigHash().toByteArray())
                 .isEqualTo(wanted.toBytes());
@@ -76,7 +76,7 @@ class ReadOnlyPgTest {
         AgentId id = register(conversation);
         desk.readOnly = true;
         assertThat(desk.store.requestResync(id, desk.clock.instant())).isTrue();
-        desk.desk.pushes().push(desk.sessions.find(id).orElseThrow());
+        desk.manager.pushes().push(desk.sessions.find(id).orElseThrow());
         assertThat(sent.messages).hasSize(1);
         assertThat(sent.messages.getFirst().getFlags()).isEqualTo(Answers.FULL_STATE);
     }

@@ -159,7 +159,7 @@ final class StatementsPgTest {
                     () ->
                             held.get()
                                     && crowd.reads.waitingReads() == readers - 1
-                                    && crowd.desk.pushes().waiting() == tasks.size() - readers);
+                                    && crowd.manager.pushes().waiting() == tasks.size() - readers);
         } finally {
             gate.countDown();
         }
@@ -191,8 +191,8 @@ final class StatementsPgTest {
         crowd.database.takeStatements();
         together(
                 members.stream()
-                        .<Runnable>map(
-                                member -> () -> crowd.desk.pushes().push(crowd.session(member.id)))
+                        .<Runnable>map(member ->
+                                () -> crowd.manager.pushes().push(crowd.session(member.id)))
                         .toList(),
                 Pushes.AT_ONCE);
         List<String> statements = taken();
@@ -297,7 +297,7 @@ final class StatementsPgTest {
         crowd.activate("r2", "extensions: {pprof: {}}\n");
         assertThat(crowd.assignment.reassignAll()).isOne();
         assertThat(crowd.database.update(OFFER_ALL, Jdbc.Binder.NONE)).isOne();
-        crowd.desk.pushes().push(crowd.session(member.id));
+        crowd.manager.pushes().push(crowd.session(member.id));
 
         member.applied(member.pushed.getLast().getRemoteConfig());
 

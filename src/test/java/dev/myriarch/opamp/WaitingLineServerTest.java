@@ -124,12 +124,15 @@ class WaitingLineServerTest {
 
     /** The first message of each agent keeps its place while its fleet is evaluated. */
     private void takeAllPlaces() {
-        for (int number = 0; number < Backlog.MOST; number++) {
+        for (int number = 0; number < Backlog.MAX_CONCURRENT; number++) {
             TestReplica.Socket socket = replica.connect(CROWD);
             socket.send(described(new AgentId(new UUID(7, number))));
             crowd.add(socket);
         }
-        Await.until("all are at work", TestReplica.LIMIT, () -> atWork.size() == Backlog.MOST);
+        Await.until(
+                "all are at work",
+                TestReplica.LIMIT,
+                () -> atWork.size() == Backlog.MAX_CONCURRENT);
     }
 
     private void awaitLine() {

@@ -40,7 +40,7 @@ class WorkplacesTest {
         boolean _ =
                 places.run(() -> {
                     Thread _ = waiting("next");
-                    Workplaces.stepAside();
+                    Workplaces.releasePermit();
                     Await.until("the next is done", LONG, () -> done.contains("next"));
                     return true;
                 });
@@ -59,10 +59,10 @@ class WorkplacesTest {
         for (int i = 0; i < 1000; i++) {
             backlog.begin(100);
         }
-        assertThat(backlog.holdsUpPushes()).isFalse();
+        assertThat(backlog.delaysPushes()).isFalse();
 
         backlog.begin(Math.toIntExact(Runtime.getRuntime().maxMemory() / 16));
 
-        assertThat(backlog.holdsUpPushes()).isTrue();
+        assertThat(backlog.delaysPushes()).isTrue();
     }
 }
