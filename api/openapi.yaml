@@ -620,6 +620,10 @@ paths:
         - name: to
           in: query
           schema: {type: string, enum: [assigned, desired, effective], default: effective}
+        - name: detail
+          in: query
+          description: rows adds the field comparison
+          schema: {type: string, enum: [diff, rows], default: diff}
       responses:
         "200":
           description: The comparison
@@ -3223,6 +3227,49 @@ components:
         fromHash: {type: string}
         toHash: {type: string}
         diff: {type: string, description: Hunks of a unified diff; empty when nothing differs}
+        comparison: {$ref: "#/components/schemas/ConfigComparison"}
+    ConfigComparison:
+      type: object
+      description: Two configurations side by side, with keys sorted and secrets redacted
+      required: [mode, rows, changed, removed, added, changes]
+      properties:
+        mode:
+          type: string
+          enum: [drift, exact, text, too_large]
+          description: |
+            drift from assigned or desired to effective: the rows are marked by the comparison that gives
+            the agent's proof. exact for other pairs: any unequal value is a change. text if one side is
+            not a YAML mapping: lines are compared. too_large, without rows, above 400,000 characters in
+            both configurations together or 40,000 rows, and for a report that was too large to store.
+        proof: {$ref: "#/components/schemas/ConfigProof"}
+        rows: {type: array, items: {$ref: "#/components/schemas/ConfigComparisonRow"}}
+        changed: {type: integer, format: int64, description: Values that differ}
+        removed: {type: integer, format: int64, description: Values in removed and omitted rows}
+        added: {type: integer, format: int64, description: Values in added and extra rows}
+        changes:
+          type: array
+          items: {$ref: "#/components/schemas/ConfigValueChange"}
+          description: The first 50 changed values; only in mode exact
+    ConfigComparisonRow:
+      type: object
+      required: [kind]
+      properties:
+        kind:
+          type: string
+          enum: [same, changed, removed, added, extra, omitted, uncertain]
+          description: |
+            changed, removed and added are differences. Only in mode drift, and not differences: extra
+            (added by the collector), omitted (not reported) and uncertain (may be another spelling).
+        from: {type: string, description: The line of the first configuration; absent if it has none}
+        to: {type: string, description: The line of the second configuration; absent if it has none}
+    ConfigValueChange:
+      type: object
+      required: [path, from, to]
+      description: Each text is cut at 200 characters
+      properties:
+        path: {type: string}
+        from: {type: string}
+        to: {type: string}
     AgentHeatmap:
       type: object
       required: [total, fleets]

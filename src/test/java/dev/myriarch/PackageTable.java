@@ -99,6 +99,7 @@ final class PackageTable {
                 api(
                         "agent.api",
                         "agent",
+                        "agent.drift: the diff has the findings of the verdict",
                         "assignment: rendered configurations are shown and explained",
                         "blueprint: says where each value comes from",
                         "gitops: says why a fleet takes an agent",

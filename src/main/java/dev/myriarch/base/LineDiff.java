@@ -17,9 +17,10 @@ public final class LineDiff {
     private LineDiff() {}
 
     /**
+     * @param sign minus for a removed line, plus for an added one, otherwise a space
      * @param text without line end
      */
-    private record Line(char sign, String text) {}
+    public record Line(char sign, String text) {}
 
     /** The hunks without a header; empty when the texts are equal. */
     public static String hunks(String before, String after) {
@@ -31,7 +32,8 @@ public final class LineDiff {
         return write(lines(oldLines, newLines));
     }
 
-    private static List<Line> lines(List<String> before, List<String> after) {
+    /** Every line of both texts, aligned. */
+    public static List<Line> lines(List<String> before, List<String> after) {
         int start = 0;
         int most = Math.min(before.size(), after.size());
         while (start < most && before.get(start).equals(after.get(start))) {

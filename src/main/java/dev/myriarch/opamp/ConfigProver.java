@@ -5,12 +5,10 @@ import dev.myriarch.agent.AgentWrite;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.drift.EffectiveConfigComparator;
 import dev.myriarch.agent.drift.OfferedConfig;
-import dev.myriarch.agent.drift.OversizedReport;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.opamp.AgentMessage.EffectiveConfigReport;
-import dev.myriarch.redaction.ConfigText;
 import dev.myriarch.redaction.SecretRedactor;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -173,12 +171,7 @@ final class ConfigProver implements FailedConfigRecovery.Comparisons {
                 .store()
                 .effectiveConfig(report)
                 .map(stored -> new String(stored.body(), StandardCharsets.UTF_8))
-                .map(text ->
-                        OversizedReport.reasonIn(text)
-                                .map(reason -> ConfigProof.unknown(offer, report, reason))
-                                .orElseGet(() ->
-                                        EffectiveConfigComparator.compare(
-                                                offer, offered, report, ConfigText.parse(text))));
+                .map(text -> EffectiveConfigComparator.compareStored(offer, offered, report, text));
     }
 
     private Optional<OfferedConfig> read(ConfigHash hash, byte[] body) {

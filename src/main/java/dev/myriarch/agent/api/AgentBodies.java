@@ -189,18 +189,21 @@ final class AgentBodies {
 
     private static ConfigProofDto proofOf(Agent agent) {
         return proof(agent)
-                .map(proof ->
-                        new ConfigProofDto(
-                                proof.result().text(),
-                                Optional.of(proof.reason()).filter(reason -> !reason.isEmpty()),
-                                differences(proof),
-                                proof.leftOut()))
+                .map(AgentBodies::proofBody)
                 .orElseGet(() ->
                         new ConfigProofDto(
                                 ConfigProof.Result.UNKNOWN.text(),
                                 Optional.empty(),
                                 List.of(),
                                 List.of()));
+    }
+
+    static ConfigProofDto proofBody(ConfigProof proof) {
+        return new ConfigProofDto(
+                proof.result().text(),
+                Optional.of(proof.reason()).filter(reason -> !reason.isEmpty()),
+                differences(proof),
+                proof.leftOut());
     }
 
     private static List<ConfigDifferenceDto> differences(ConfigProof proof) {

@@ -2,6 +2,8 @@ package dev.myriarch.agent.api;
 
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentStore;
+import dev.myriarch.agent.ConfigProof;
+import dev.myriarch.agent.drift.ConfigComparison;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.LineDiff;
 import dev.myriarch.base.MyriarchException;
@@ -9,6 +11,7 @@ import dev.myriarch.base.Turns;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.gen.ConfigDiffDto;
 import dev.myriarch.gen.ConfigDocumentDto;
+import dev.myriarch.gen.Query;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
 import dev.myriarch.redaction.SecretRedactor;
@@ -134,23 +137,39 @@ final class AgentConfigs {
     ApiResponse compare(ApiRequest request, Agent agent, Source from, Source to) {
         Known before = known(agent, from);
         Known after = known(agent, to);
+        boolean withRows = request.required(Query.class).text("detail").equals(Optional.of("rows"));
         return request.unlessKnown(
-                List.of(before, after),
-                () ->
-                        turns.take(() ->
-                                ApiResponse.json(
-                                        new ConfigDiffDto(
-                                                        from.text(),
-                                                        to.text(),
-                                                        before.hash().hex(),
-                                                        after.hash().hex(),
-                                                        LineDiff.hunks(plain(before), plain(after)))
-                                                .toValue())));
+                List.of(before, after, withRows, ConfigProof.RULES),
+                () -> turns.take(() -> ApiResponse.json(diff(before, after, withRows).toValue())));
+    }
+
+    private ConfigDiffDto diff(Known before, Known after, boolean withRows) {
+        String from = text(stored(before).body());
+        String to = text(stored(after).body());
+        String redactedFrom = redactor.redactConfig(from);
+        String redactedTo = redactor.redactConfig(to);
+        Optional<ConfigComparison> comparison = Optional.empty();
+        if (withRows) {
+            boolean drift =
+                    before.source() != Source.EFFECTIVE && after.source() == Source.EFFECTIVE;
+            comparison =
+                    Optional.of(
+                            drift
+                                    ? ConfigComparison.drift(
+                                            before.hash(), from, after.hash(), to, redactor)
+                                    : ConfigComparison.exact(redactedFrom, redactedTo));
+        }
+        return new ConfigDiffDto(
+                before.source().text(),
+                after.source().text(),
+                before.hash().hex(),
+                after.hash().hex(),
+                LineDiff.hunks(plain(redactedFrom), plain(redactedTo)),
+                comparison.map(ConfigComparisonBodies::of));
     }
 
     /** Collectors report keys in an order of their own. */
-    private String plain(Known known) {
-        String text = redactor.redactConfig(text(stored(known).body()));
+    private static String plain(String text) {
         try {
             List<YamlNode> documents = YamlReader.read(text, YamlLimits.defaults());
             return documents.size() == 1

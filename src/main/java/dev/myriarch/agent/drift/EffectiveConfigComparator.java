@@ -3,6 +3,7 @@ package dev.myriarch.agent.drift;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.ConfigHash;
+import dev.myriarch.redaction.ConfigText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,14 +39,41 @@ public final class EffectiveConfigComparator {
             Optional<OfferedConfig> offer,
             ConfigHash reportHash,
             Optional<? extends Value> report) {
+        return findings(offerHash, offer, reportHash, report).proof();
+    }
+
+    /** The same for a report as it is stored, which may be an {@link OversizedReport}. */
+    public static ConfigProof compareStored(
+            ConfigHash offerHash,
+            Optional<OfferedConfig> offer,
+            ConfigHash reportHash,
+            String report) {
+        return findings(offerHash, offer, reportHash, report).proof();
+    }
+
+    static DriftFindings findings(
+            ConfigHash offerHash,
+            Optional<OfferedConfig> offer,
+            ConfigHash reportHash,
+            String report) {
+        return OversizedReport.reasonIn(report)
+                .map(reason -> unknown(offerHash, reportHash, reason))
+                .orElseGet(() -> findings(offerHash, offer, reportHash, ConfigText.parse(report)));
+    }
+
+    private static DriftFindings findings(
+            ConfigHash offerHash,
+            Optional<OfferedConfig> offer,
+            ConfigHash reportHash,
+            Optional<? extends Value> report) {
         if (offer.isEmpty()) {
-            return ConfigProof.unknown(
+            return unknown(
                     offerHash,
                     reportHash,
                     "the offered configuration is too large or too deeply nested to compare");
         }
         if (report.isEmpty() || !(report.get() instanceof Value.Mapping reported)) {
-            return ConfigProof.unknown(
+            return unknown(
                     offerHash,
                     reportHash,
                     "the reported configuration is not one YAML mapping, or is too large to parse");
@@ -54,7 +82,12 @@ public final class EffectiveConfigComparator {
         comparison.compare(
                 offer.get().tree(), offer.get().hidden(), reported, new ConfigPath(List.of()));
         comparison.addedPipelines(offer.get().tree(), reported);
-        return comparison.proof.build(offerHash, reportHash);
+        return comparison.proof.findings(offerHash, reportHash);
+    }
+
+    private static DriftFindings unknown(ConfigHash offer, ConfigHash report, String reason) {
+        return new DriftFindings(
+                ConfigProof.unknown(offer, report, reason), Map.of(), Set.of(), Map.of());
     }
 
     private void compare(Value offered, Value hidden, Value reported, ConfigPath path) {
@@ -209,6 +242,7 @@ public final class EffectiveConfigComparator {
             List<Value> hidden,
             List<Value> reported,
             ConfigPath path) {
+        proof.paired(path, pairing);
         String all = join(reported);
         pairing.unpaired()
                 .forEach((index, match) ->

@@ -34,8 +34,9 @@ final class ScalarListMatcher {
     /**
      * @param unpaired by index in the offer: whether the entry is certainly missing
      * @param ordered whether the paired entries can be in the offered order
+     * @param positions for each offered entry its index in the report, or -1
      */
-    record Pairing(Map<Integer, ValueMatch> unpaired, boolean ordered) {}
+    record Pairing(Map<Integer, ValueMatch> unpaired, boolean ordered, List<Integer> positions) {}
 
     private ScalarListMatcher(
             List<Value> offered, List<Value> hidden, List<Value> reported, ConfigPath path) {
@@ -53,14 +54,15 @@ final class ScalarListMatcher {
         if (offered.size() == reported.size()
                 && IntStream.range(0, offered.size())
                         .allMatch(i -> lists.match(i, i) == ValueMatch.SAME)) {
-            return new Pairing(Map.of(), true);
+            return new Pairing(Map.of(), true, IntStream.range(0, offered.size()).boxed().toList());
         }
         lists.pairEqualTexts();
         // Only equal texts give the order: a reference may stand for any entry.
         int[] certain = Arrays.stream(lists.positions).filter(position -> position >= 0).toArray();
         boolean ordered =
                 IntStream.range(1, certain.length).allMatch(i -> certain[i - 1] < certain[i]);
-        return new Pairing(lists.pairOthers(), ordered);
+        Map<Integer, ValueMatch> unpaired = lists.pairOthers();
+        return new Pairing(unpaired, ordered, Arrays.stream(lists.positions).boxed().toList());
     }
 
     private void pairEqualTexts() {
@@ -102,6 +104,7 @@ final class ScalarListMatcher {
         for (int candidate : candidates) {
             ValueMatch match = match(index, candidate);
             if (match == ValueMatch.SAME && free.remove(candidate)) {
+                positions[index] = candidate;
                 return ValueMatch.SAME;
             }
             possible |= match != ValueMatch.DIFFERENT;

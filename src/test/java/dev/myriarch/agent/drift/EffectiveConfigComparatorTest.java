@@ -31,6 +31,14 @@ class EffectiveConfigComparatorTest {
         assertThat(EffectiveConfigComparator.compare(OFFER, offered, REPORT, reported.tree()))
                 .as("from the message")
                 .isEqualTo(stored);
+        ConfigComparison rows =
+                ConfigComparison.drift(OFFER, offer, REPORT, reported.text(), REDACTOR);
+        assertThat(rows.proof()).contains(stored);
+        if (rows.mode() == ConfigComparison.Mode.DRIFT) {
+            assertThat(ConfigComparisonTest.marksDifference(rows))
+                    .as("a row is marked as a difference")
+                    .isEqualTo(stored.result() == Result.DIFFERS);
+        }
         return stored;
     }
 
