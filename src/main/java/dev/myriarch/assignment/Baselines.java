@@ -3,6 +3,7 @@ package dev.myriarch.assignment;
 import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.cluster.EventBus;
 import dev.myriarch.domain.ConfigHash;
+import dev.myriarch.gitops.RepositoryParser;
 import dev.myriarch.gitops.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +112,8 @@ public final class Baselines {
     }
 
     private Optional<Snapshot> parse(String revision) {
-        return store.files(revision).flatMap(files -> Snapshot.parse(revision, files));
+        return store.files(revision)
+                .flatMap(files -> RepositoryParser.parseStored(revision, files));
     }
 
     private BaselineStore.State state(String revision) {

@@ -49,7 +49,8 @@ public final class ActiveSnapshot {
     }
 
     private void build(GitopsStore.Applied applied) {
-        Optional<Snapshot> parsed = Snapshot.parse(applied.revision(), applied.files());
+        Optional<Snapshot> parsed =
+                RepositoryParser.parseStored(applied.revision(), applied.files());
         if (parsed.isPresent()) {
             install(parsed.get());
         } else {

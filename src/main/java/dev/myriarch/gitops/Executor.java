@@ -9,6 +9,9 @@ import java.util.Optional;
 
 /** Something outside that changes versions; it holds names of secrets, never secrets. */
 public record Executor(ObjectMeta meta, Target target) implements RepositoryObject {
+    /** Agents per request when the executor sets no batch size. */
+    static final int DEFAULT_BATCH_SIZE = 100;
+
     public Executor {
         Objects.requireNonNull(meta, "meta");
         Objects.requireNonNull(target, "target");

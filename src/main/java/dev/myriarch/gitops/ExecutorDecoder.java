@@ -16,7 +16,6 @@ import java.util.Set;
 
 /** Reads executors. Nothing is looked up: the variables and files are on another host. */
 final class ExecutorDecoder {
-    static final int BATCH_SIZE = 100;
     private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(5);
 
     /** They carry credentials, or the server sets them. */
@@ -136,7 +135,7 @@ final class ExecutorDecoder {
 
     private static int batchSize(ObjectView view) {
         int size = (int) view.integer("batchSize", 0);
-        return size == 0 ? BATCH_SIZE : size;
+        return size == 0 ? Executor.DEFAULT_BATCH_SIZE : size;
     }
 
     private static void checkTimeout(ObjectView view, Issues issues) {

@@ -26,7 +26,7 @@ final class ExecutorFields {
                             "batchSize",
                             new IntType(0, 1_000_000),
                             "Maximum agents per request; 0 uses the default.")
-                    .or(Value.of(ExecutorDecoder.BATCH_SIZE));
+                    .or(Value.of(Executor.DEFAULT_BATCH_SIZE));
     private static final Field CALL_TIMEOUT =
             optional(
                     "timeout",

@@ -4,6 +4,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.blueprint.Origin;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * What all objects have.
@@ -23,6 +24,8 @@ public record ObjectMeta(
         Map<String, Origin> positions,
         Value.Mapping content,
         String contentHash) {
+    static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
     public ObjectMeta {
         Objects.requireNonNull(kind, "kind");
         Objects.requireNonNull(name, "name");
@@ -41,7 +44,7 @@ public record ObjectMeta(
 
     /** Whether an object can have this name. */
     public static boolean isName(String text) {
-        return SchemaCheck.NAME.matcher(text).matches();
+        return NAME.matcher(text).matches();
     }
 
     /** Where the value of {@code path} is; the nearest value around it when there is none. */

@@ -71,7 +71,7 @@ public final class ObjectSchema {
     private static Map<String, Value> of(FieldType type, boolean nullable) {
         return switch (type) {
             case FieldType.TextType(TextForm form) -> text(form, nullable);
-            case FieldType.NameType _ -> pattern(SchemaCheck.NAME.pattern(), nullable);
+            case FieldType.NameType _ -> pattern(ObjectMeta.NAME.pattern(), nullable);
             case FieldType.WrittenType _ -> written(nullable);
             case FieldType.IntType(long min, long max) -> {
                 Map<String, Value> schema = typed("integer", nullable);

@@ -49,6 +49,14 @@ public final class RepositoryParser {
         this.known = known;
     }
 
+    /** Builds a stored revision again; empty when this version finds errors in its files. */
+    public static Optional<Snapshot> parseStored(String revision, List<RepositoryFile> files) {
+        ParsedRepository parsed = parse(files, TimeBudget.UNLIMITED);
+        return parsed.issues().stream().anyMatch(issue -> issue.severity() == Issue.Severity.ERROR)
+                ? Optional.empty()
+                : Optional.of(parsed.snapshot(revision));
+    }
+
     /** Reads everything; a broken file does not keep the others from being read. */
     public static ParsedRepository parse(List<RepositoryFile> files, TimeBudget budget) {
         return parse(files, budget, new ReadFiles());

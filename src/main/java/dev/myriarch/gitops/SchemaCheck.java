@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
  * with its place. A null counts as a field that is not there. Confined to one document.
  */
 final class SchemaCheck {
-    static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     static final Pattern WORD = Pattern.compile("[^ \\t\\r\\n]+");
 
     /** What a selector lacks makes it another one, which is worse than a missing field. */
@@ -202,7 +201,7 @@ final class SchemaCheck {
 
     private void checkName(YamlNode node, String path) {
         Optional<String> text = text(node, path);
-        if (text.isPresent() && !NAME.matcher(text.get()).matches()) {
+        if (text.isPresent() && !ObjectMeta.isName(text.get())) {
             error(
                     IssueCode.INVALID_NAME,
                     node,

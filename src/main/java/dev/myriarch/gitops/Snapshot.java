@@ -58,14 +58,6 @@ public final class Snapshot {
         this.renderer = new Renderer(blueprints);
     }
 
-    /** Builds a stored revision again; empty when this version finds errors in its files. */
-    public static Optional<Snapshot> parse(String revision, List<RepositoryFile> files) {
-        ParsedRepository parsed = RepositoryParser.parse(files, TimeBudget.UNLIMITED);
-        return parsed.issues().stream().anyMatch(issue -> issue.severity() == Issue.Severity.ERROR)
-                ? Optional.empty()
-                : Optional.of(parsed.snapshot(revision));
-    }
-
     private <T extends RepositoryObject> List<T> of(Class<T> type) {
         return objects.stream().filter(type::isInstance).map(type::cast).toList();
     }

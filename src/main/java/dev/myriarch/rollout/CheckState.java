@@ -96,10 +96,20 @@ public record CheckState(
         return new CheckState(name, next, passes, since, nextAt, before, query, samples);
     }
 
-    /** After an answer to the question that was due. */
-    CheckState answered(WaveCheck check, EngineEvent.CheckAnswered answer, Instant now) {
-        Optional<Double> start = before.or(answer::before);
-        CheckSample sample = CheckSample.of(check.question(), answer.reply(), start, now);
+    /**
+     * The state after the reply to the query that was due.
+     *
+     * @param baseline the value of the query when the wave started, if it was fetched
+     * @param asked the query as it was sent
+     */
+    CheckState answered(
+            WaveCheck check,
+            CheckReply reply,
+            Optional<Double> baseline,
+            String asked,
+            Instant now) {
+        Optional<Double> start = before.or(() -> baseline);
+        CheckSample sample = CheckSample.of(check.question(), reply, start, now);
         Optional<Boolean> says = says(check, sample);
         int row = says.map(passed -> passed ? passes + 1 : 0).orElse(passes);
         boolean isLate = !now.isBefore(timeoutAt(check));
@@ -112,8 +122,7 @@ public record CheckState(
         List<CheckSample> all = new ArrayList<>(samples);
         all.add(sample);
         List<CheckSample> kept = all.subList(Math.max(0, all.size() - MOST_SAMPLES), all.size());
-        return new CheckState(
-                name, next, row, since, next(check, kept, now), start, answer.query(), kept);
+        return new CheckState(name, next, row, since, next(check, kept, now), start, asked, kept);
     }
 
     /** Whether a sample passes; empty when it is no answer. */

@@ -85,7 +85,8 @@ final class CheckSteps {
             return Decision.nothing(view.rollout().state().wakeAt(), "");
         }
         WaveCheck check = declared(draft, answer.check());
-        CheckState next = asked.get().answered(check, answer, now);
+        CheckState next =
+                asked.get().answered(check, answer.reply(), answer.before(), answer.query(), now);
         replace(draft, next);
         switch (next.standing()) {
             case CHECKING, OVERRIDDEN -> {}

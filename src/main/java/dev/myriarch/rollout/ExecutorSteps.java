@@ -84,7 +84,7 @@ final class ExecutorSteps {
                 if (wanted.contains(update)
                         && (isBack ? ReturnRules.isDue(target) : mayStart(draft, slots, each))) {
                     due.add(update);
-                    if (!Slots.hasSlot(target)) {
+                    if (!target.hasSlot()) {
                         Observations seen =
                                 isBack
                                         ? target.observations()
@@ -105,7 +105,7 @@ final class ExecutorSteps {
     static void cancelAsked(Draft draft) {
         Map<Update, String> asked = new HashMap<>();
         for (TargetView each : draft.context().targets()) {
-            if (Starts.isWaiting(each.target()) && Slots.hasSlot(each.target())) {
+            if (Starts.isWaiting(each.target()) && each.target().hasSlot()) {
                 asked.put(last(each.target()), "");
             }
         }
@@ -128,8 +128,8 @@ final class ExecutorSteps {
             return false;
         }
         String site = view.agent().orElseThrow().place().site();
-        boolean isFree = Slots.hasSlot(view.target()) || slots.obstacle(site).isEmpty();
-        if (isFree && !Slots.hasSlot(view.target())) {
+        boolean isFree = view.target().hasSlot() || slots.obstacle(site).isEmpty();
+        if (isFree && !view.target().hasSlot()) {
             slots.take(site);
         }
         return isFree;
@@ -170,7 +170,7 @@ final class ExecutorSteps {
         boolean wasStarted = target.state().startedAt().isPresent();
         boolean isBack =
                 target.observations().returningSince().isPresent()
-                        || (wasStarted && Slots.hasSlot(target));
+                        || (wasStarted && target.hasSlot());
         return isBack || !wasStarted
                 ? next(target, isBack)
                 : new Update(target.agent(), target.refs().to(), target.state().attempt());
@@ -193,7 +193,7 @@ final class ExecutorSteps {
         State state = target.state();
         // The update may have stopped or harmed the collector before the executor answered.
         boolean wasWell =
-                Slots.hasSlot(target) && target.observations().before() == Observations.Before.WELL;
+                target.hasSlot() && target.observations().before() == Observations.Before.WELL;
         Observations.Before condition =
                 wasWell ? Observations.Before.WELL : condition(context, view);
         return switch (answer) {

@@ -124,7 +124,7 @@ final class OperatorSteps {
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
             // The leader that is calling the executor may die before the answer.
-            if (target.state().status().isRunning() || Slots.hasSlot(target)) {
+            if (target.state().status().isRunning() || target.hasSlot()) {
                 references.putAll(ExecutorSteps.underWay(target));
             }
         }

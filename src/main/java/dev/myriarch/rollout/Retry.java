@@ -61,7 +61,7 @@ public record Retry(List<AgentId> agents, Map<Integer, Integer> stillFailed) {
     /** An executor does not make an update again that was taken back, so this one is another. */
     private static RolloutTarget.State waitingAgain(RolloutTarget target) {
         RolloutTarget.State state = target.state();
-        boolean wasTakenBack = state.startedAt().isEmpty() && Slots.hasSlot(target);
+        boolean wasTakenBack = state.startedAt().isEmpty() && target.hasSlot();
         return (wasTakenBack ? state.attempted() : state).waiting(TargetStatus.PENDING, "", "");
     }
 

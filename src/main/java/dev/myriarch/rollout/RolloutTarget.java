@@ -77,6 +77,13 @@ public record RolloutTarget(
                 agent, wave, hostName, refs, state, newProgress, observations, updatedAt);
     }
 
+    /**
+     * Whether the executor was called for it, perhaps by an earlier leader, and may have started.
+     */
+    boolean hasSlot() {
+        return observations.asked().isPresent();
+    }
+
     /** It got the change and is as unhealthy as before, which is no failure of the change. */
     public boolean wasUnhealthyBefore() {
         return state.status() == TargetStatus.SKIPPED

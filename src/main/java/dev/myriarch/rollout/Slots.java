@@ -26,7 +26,7 @@ final class Slots {
         Slots slots = new Slots(view.policy(), running);
         for (TargetView each : view.targets()) {
             TargetStatus status = statusOf.apply(each.target());
-            boolean isAsked = status.isOpen() && !status.isRunning() && hasSlot(each.target());
+            boolean isAsked = status.isOpen() && !status.isRunning() && each.target().hasSlot();
             slots.free -= isAsked ? 1 : 0;
             if (slots.siteLimit.isPresent() && (status.isRunning() || isAsked)) {
                 each.agent().ifPresent(agent -> slots.count(agent.place().site()));
@@ -39,11 +39,6 @@ final class Slots {
     Slots besides(Map<String, Integer> runningBySite) {
         runningBySite.forEach((site, running) -> bySite.merge(site, running, Integer::sum));
         return this;
-    }
-
-    /** The executor was asked for it, perhaps by a leader that is gone, and may have begun. */
-    static boolean hasSlot(RolloutTarget target) {
-        return target.observations().asked().isPresent();
     }
 
     /** Why an agent of this site cannot start now; empty when it can. */

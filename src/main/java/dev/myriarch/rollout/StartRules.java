@@ -39,7 +39,7 @@ final class StartRules {
             return context.now().isBefore(again) ? new Hold(Code.MERGE, since, again) : READY;
         }
         // A target that holds up the other rollout never waits for it, so there is no deadlock.
-        boolean givesWay = view.isBusyElsewhere(context.now()) && !Slots.hasSlot(target);
+        boolean givesWay = view.isBusyElsewhere(context.now()) && !target.hasSlot();
         // The restart for an update is no reason to skip the agent.
         if (!agent.link().online() && !givesWay) {
             return offline(context, target, agent);

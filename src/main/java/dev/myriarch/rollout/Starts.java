@@ -89,7 +89,7 @@ final class Starts {
                 if (obstacle(draft.context(), slots, view).isPresent()) {
                     keep(view, TargetStatus.PENDING);
                 } else {
-                    if (!Slots.hasSlot(view.target())) {
+                    if (!view.target().hasSlot()) {
                         slots.take(agent.place().site());
                     }
                     start(view, agent);
@@ -146,7 +146,7 @@ final class Starts {
         if (context.surroundings().executorBusy()) {
             return Optional.of(Code.EXECUTOR);
         }
-        return Slots.hasSlot(view.target())
+        return view.target().hasSlot()
                 ? Optional.empty()
                 : slots.obstacle(view.agent().orElseThrow().place().site());
     }

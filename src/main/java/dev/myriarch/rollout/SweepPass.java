@@ -155,7 +155,7 @@ final class SweepPass {
         boolean reserves =
                 Starts.isWaiting(target)
                         && (isProposed
-                                || Slots.hasSlot(target)
+                                || target.hasSlot()
                                 || target.observations().pausedUntil(clock.instant()).isPresent());
         running += isRunning ? 1 : 0;
         reserved += reserves ? 1 : 0;

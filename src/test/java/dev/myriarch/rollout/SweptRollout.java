@@ -31,7 +31,7 @@ public record SweptRollout(Supplier<RolloutView> whole, Consumer<Decision> write
 
     @Override
     public SequencedMap<AgentId, TargetStatus> outsideQueue(Rollout rollout) {
-        return needed(rollout, each -> !Starts.isWaiting(each) || Slots.hasSlot(each));
+        return needed(rollout, each -> !Starts.isWaiting(each) || each.hasSlot());
     }
 
     private SequencedMap<AgentId, TargetStatus> needed(
