@@ -4,10 +4,10 @@ import dev.myriarch.domain.AgentId;
 import java.util.List;
 
 /**
- * Many agents with nothing but how they are, for a picture of all.
+ * The states of many agents, one cell each, for the heat map.
  *
  * @param cells the worst first
- * @param total how many match, also those without a cell
+ * @param total how many agents match, including those without a cell
  */
 public record AgentMap(List<Cell> cells, long total) {
     public AgentMap {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An agent that enters a fleet: finds the configuration that {@link FirstConfig} chooses for it.
+ * An agent that joins a fleet. Finds the configuration that {@link FirstConfig} chooses for it.
  * Pure.
  *
  * @param snapshot the evaluated revision

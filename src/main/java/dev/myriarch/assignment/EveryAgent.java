@@ -6,7 +6,7 @@ import dev.myriarch.domain.AgentId;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads all agents, some at a time. Thread-safe. */
+/** Iterates over all agents, loading them in batches. Thread-safe. */
 record EveryAgent(AgentStore agents, AssignmentStore assignments) {
     private static final int CHUNK = 500;
 

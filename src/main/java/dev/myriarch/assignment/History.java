@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What an assignment needs to know of the time before the revision that it evaluates. */
+/**
+ * The earlier revisions and rollouts that an assignment depends on, besides the revision that it
+ * evaluates.
+ */
 public interface History {
     /** When the evaluated revision was applied. */
     Instant appliedAt();

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Holds every agent against a revision that does not rule, with the code that would assign them,
- * and stores nothing. Thread-safe.
+ * Evaluates every agent against a candidate revision with the code that assigns agents, and stores
+ * nothing. Thread-safe.
  */
 public final class Rehearsal {
     private final EveryAgent agents;
@@ -23,10 +23,10 @@ public final class Rehearsal {
     private final StoppedChanges stopped;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
 
-    /** Hears of one agent after the other, on the thread of the caller. */
+    /** Receives the decision for each agent, on the calling thread. */
     @FunctionalInterface
-    public interface Audience {
-        void hear(Agent agent, AssignmentDecider.Decision decision);
+    public interface Listener {
+        void onDecision(Agent agent, AssignmentDecider.Decision decision);
     }
 
     /**
@@ -44,10 +44,10 @@ public final class Rehearsal {
         this.versions = versions;
     }
 
-    public void run(Snapshot candidate, Audience audience) {
+    public void run(Snapshot candidate, Listener listener) {
         History history = baselines.beforePreview(candidate);
         agents.each(agent ->
-                audience.hear(
+                listener.onDecision(
                         agent,
                         AssignmentDecider.decide(
                                 candidate, agent, components.of(agent), versions, history)));

@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * An agent that need not exist, or one that is asked about with other attributes than it has.
+ * An agent for a what-if query: one that does not exist, or an existing one with overridden
+ * attributes.
  *
- * @param inventoryLabels labels that the inventory gives it
- * @param assignable whether it is something that belongs to fleets
+ * @param inventoryLabels the labels that the inventory gives it
+ * @param assignable whether this kind of agent can belong to a fleet
  */
 public record SupposedAgent(
         RenderRequest.AgentContext context,

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether a component has the settings without which it does not start. */
+/** Warns when a component lacks a setting that it needs in order to start. */
 final class NeedCheck {
     /** More alternatives than that explain nothing. */
     private static final int MAX_SHOWN = 6;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A declared parameter.
+ * A parameter that a blueprint declares.
  *
  * @param defaultValue used when no other source gives a value
  * @param fromAttribute key of the attribute view that gives the value when the agent has it

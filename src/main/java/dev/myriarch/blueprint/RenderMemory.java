@@ -8,15 +8,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What was rendered last, so that it is not rendered again. Thread-safe and bounded.
+ * A bounded LRU cache of render results. Thread-safe.
  *
  * @param <K> everything that a result depends on
  */
 final class RenderMemory<K> {
-    private static final int MOST = 64;
+    private static final int MAX_ENTRIES = 64;
 
     /** Larger ones are few, and their trees take many times as much memory. */
-    static final int MOST_BYTES = 1 << 16;
+    static final int MAX_BYTES = 1 << 16;
 
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -53,7 +53,7 @@ final class RenderMemory<K> {
         lock.lock();
         try {
             results.put(key, result);
-            if (results.size() > MOST) {
+            if (results.size() > MAX_ENTRIES) {
                 results.remove(results.keySet().iterator().next());
             }
             return result;
@@ -64,7 +64,7 @@ final class RenderMemory<K> {
 
     private boolean isWorthKeeping(K key, RenderResult result) {
         return switch (result) {
-            case RenderResult.Rendered rendered -> rendered.body().length <= MOST_BYTES;
+            case RenderResult.Rendered rendered -> rendered.body().length <= MAX_BYTES;
             case RenderResult.Failed _ -> keepsFailure.test(key);
         };
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads the answers of executors leniently: a missing field, or a field of another type, reads as
+ * Reads the responses of executors leniently: a missing field, or a field of another type, reads as
  * empty.
  */
 final class Answers {

@@ -5,7 +5,7 @@ import dev.myriarch.outbound.HttpCall;
 import dev.myriarch.outbound.HttpOptions;
 import dev.myriarch.outbound.OutboundException;
 
-/** Makes HTTP calls to executors. Thread-safe. */
+/** Sends HTTP requests to executors. Thread-safe. */
 @FunctionalInterface
 public interface Caller {
     HttpAnswer send(HttpCall call) throws OutboundException;

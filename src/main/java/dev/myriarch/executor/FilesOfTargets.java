@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Which file says which version a collector runs. The path may depend on what the collector
- * reports, which must not lead anywhere else: an attribute stands for one part of the path.
+ * Resolves the repository file that declares a collector's version. The path may contain attributes
+ * that the collector reports; to prevent path traversal, a value cannot span path segments.
  */
 final class FilesOfTargets {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,252}");
     private static final Pattern PATH =
             Pattern.compile("(?!(.*/)?\\.\\.?(/|$))[^/\\p{Cntrl}]++(?:/[^/\\p{Cntrl}]++)*+");
-    private static final int LONGEST = 500;
+    private static final int MAX_LENGTH = 500;
 
     private final String path;
     private final Batch.Order order;
@@ -34,7 +34,7 @@ final class FilesOfTargets {
      */
     String of(Batch.Update update) {
         String file = evaluated(update);
-        if (file.length() > LONGEST || !PATH.matcher(file).matches()) {
+        if (file.length() > MAX_LENGTH || !PATH.matcher(file).matches()) {
             throw new LaunchException(
                     "the executor's path is not a valid file path in a repository");
         }

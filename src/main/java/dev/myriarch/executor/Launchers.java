@@ -103,7 +103,7 @@ public final class Launchers {
                 URI address = allowed(webhook.url(), limits);
                 yield new WebhookLauncher(
                         webhook,
-                        patient(webhook.timeout(), HttpOptions.DEFAULT),
+                        retrying(webhook.timeout(), HttpOptions.DEFAULT),
                         secrets.find(webhook.secret(), address),
                         clock);
             }
@@ -111,7 +111,7 @@ public final class Launchers {
                 URI address = allowed(awx.url(), limits);
                 yield new AwxLauncher(
                         awx,
-                        patient(
+                        retrying(
                                 awx.timeout(),
                                 HttpOptions.trusting(
                                         awx.caFile()
@@ -161,7 +161,7 @@ public final class Launchers {
                 clock);
     }
 
-    private PatientCaller patient(Optional<Duration> timeout, HttpOptions options) {
+    private PatientCaller retrying(Optional<Duration> timeout, HttpOptions options) {
         return new PatientCaller(callers.with(options), limit(timeout), limits.patience(), PAUSE);
     }
 

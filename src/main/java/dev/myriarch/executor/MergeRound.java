@@ -19,19 +19,19 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
 /**
- * Looks once at the files of a batch and at the requests for them, and asks for what is missing.
- * Nothing is remembered: branches have names that follow from the rollout, and descriptions name
- * the files. Confined to one call.
+ * Checks the files of a batch and their merge requests once, and requests the changes that are
+ * missing. Keeps no state between calls: branch names derive from the rollout, and descriptions
+ * list the files. Confined to one call.
  */
 final class MergeRound {
     /** How often anybody asks what became of a request. */
     private static final Duration PAUSE = Duration.ofSeconds(30);
 
     /** Forges limit how much is written in a minute. */
-    private static final int MOST_FILES = 20;
+    private static final int MAX_FILES = 20;
 
     /** Of one request: its description names them, and GitHub takes 65,536 characters. */
-    private static final int MOST_FILES_OF_REQUEST = 1_500;
+    private static final int MAX_FILES_OF_REQUEST = 1_500;
 
     private final GitopsPr settings;
     private final DeclaredVersion declared;
@@ -100,7 +100,7 @@ final class MergeRound {
             answers.put(file, merging(own.get()));
             return;
         }
-        if (own.isEmpty() && changes.size() == MOST_FILES) {
+        if (own.isEmpty() && changes.size() == MAX_FILES) {
             // Forges limit how much is read in an hour, too.
             later.add(file);
             return;
@@ -170,7 +170,7 @@ final class MergeRound {
                         : Optional.of(requests.getLast())
                                 .filter(last -> last.state() == State.OPEN)
                                 .filter(last -> !ended.contains(last))
-                                .filter(last -> last.edits().size() < MOST_FILES_OF_REQUEST);
+                                .filter(last -> last.edits().size() < MAX_FILES_OF_REQUEST);
         String branch =
                 open.map(MergeRequest::branch)
                         .orElseGet(() -> wanted.branches().name(requests.size() + 1));
@@ -189,7 +189,7 @@ final class MergeRound {
         Answer soon =
                 new Answer.Merging(
                         "%s is getting more files, %d at a time"
-                                .formatted(request.url(), MOST_FILES),
+                                .formatted(request.url(), MAX_FILES),
                         now.plus(PAUSE));
         later.forEach(file -> answers.put(file, soon));
     }

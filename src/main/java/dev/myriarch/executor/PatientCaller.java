@@ -9,25 +9,26 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * Repeats a call while nobody answers, or somebody who asks for patience. Immutable.
+ * Retries an HTTP call with exponential backoff after a network error or a temporary status (408,
+ * 425, 429, 5xx). Immutable.
  *
- * @param limit for one call
- * @param patience for all of them
- * @param firstPause between two calls; the next pause is twice as long
+ * @param limit the timeout of one attempt
+ * @param totalTimeout the time for all attempts
+ * @param firstPause the pause before the first retry; it doubles up to 30 seconds
  */
-record PatientCaller(Caller caller, Duration limit, Duration patience, Duration firstPause) {
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+record PatientCaller(Caller caller, Duration limit, Duration totalTimeout, Duration firstPause) {
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     /**
      * @param request makes the call anew, because it may hold its time; gets the time that it has
-     * @throws LaunchException when nothing else came until the patience was over, or when the
-     *     address must not be called
+     * @throws LaunchException when nothing else came within the total timeout, or when the address
+     *     must not be called
      */
     HttpAnswer call(URI address, Function<Duration, HttpCall> request) throws InterruptedException {
         long start = System.nanoTime();
         Duration pause = firstPause;
         while (true) {
-            Duration left = patience.minusNanos(System.nanoTime() - start);
+            Duration left = totalTimeout.minusNanos(System.nanoTime() - start);
             String problem;
             try {
                 HttpAnswer answer =
@@ -42,14 +43,14 @@ record PatientCaller(Caller caller, Duration limit, Duration patience, Duration 
                 }
                 problem = e.getMessage();
             }
-            left = patience.minusNanos(System.nanoTime() - start);
+            left = totalTimeout.minusNanos(System.nanoTime() - start);
             if (left.compareTo(pause) <= 0) {
                 throw new LaunchException(
-                        "%s; gave up after %s".formatted(problem, GoDuration.format(patience)));
+                        "%s; gave up after %s".formatted(problem, GoDuration.format(totalTimeout)));
             }
             Thread.sleep(pause);
             pause = pause.multipliedBy(2);
-            pause = pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+            pause = pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
         }
     }
 
@@ -66,7 +67,7 @@ record PatientCaller(Caller caller, Duration limit, Duration patience, Duration 
         }
     }
 
-    /** Somebody may answer otherwise in a while. */
+    /** Whether a retry may get a different status. */
     private static boolean isTemporary(int status) {
         return status == 408 || status == 425 || status == 429 || status >= 500;
     }

@@ -20,7 +20,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** What the descriptions of all kinds are made of. */
+/**
+ * The field types, common fields and factory methods from which the schema of each object kind is
+ * built.
+ */
 final class Fields {
     static final FieldType TEXT = text(TextForm.ANY);
     static final FieldType NAME = new NameType();

@@ -6,7 +6,10 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which objects of a revision have to do with the fleets that somebody sees. */
+/**
+ * Finds the objects of a revision that the fleets in a scope use, and that a caller with this scope
+ * may therefore see.
+ */
 public final class ObjectsOfFleets {
     private ObjectsOfFleets() {}
 

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A cache of parsed files that had no issues: most revisions change few files, and the rest need
- * not be parsed again. Thread-safe: an abandoned check may still run beside the next check, but
- * adds only correct entries.
+ * not be parsed again. Thread-safe: an abandoned check may still run concurrently with the next
+ * check, but adds only correct entries.
  */
 final class ReadFiles {
     private final Map<String, Known> files = new ConcurrentHashMap<>();

@@ -21,15 +21,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What an evaluation of all agents came to, by fleet. Confined to one preview. */
-final class Findings implements Rehearsal.Audience {
-    private static final int MOST_EXAMPLES = 5;
+/** Collects the result of evaluating all agents, by fleet. Confined to one preview. */
+final class Findings implements Rehearsal.Listener {
+    private static final int MAX_EXAMPLES = 5;
 
     /** A template can give each agent a reason of its own. */
-    private static final int MOST_REASONS = 100;
+    private static final int MAX_REASONS = 100;
 
     /** Where every agent has a configuration of its own, texts of all would fill the memory. */
-    private static final long MOST_BYTES = 32L << 20;
+    private static final long MAX_BYTES = 32L << 20;
 
     private final Map<String, Members> fleets = new TreeMap<>();
     private final Map<LossKey, LossCount> losses = new LinkedHashMap<>();
@@ -80,7 +80,7 @@ final class Findings implements Rehearsal.Audience {
     }
 
     @Override
-    public void hear(Agent agent, Decision decision) {
+    public void onDecision(Agent agent, Decision decision) {
         // Updaters belong to a host whose collector is counted, and an SDK is no collector.
         agents += agent.kind() == AgentKind.UPDATER || agent.kind() == AgentKind.SDK ? 0 : 1;
         AssignmentChange change = decision.change();
@@ -115,7 +115,7 @@ final class Findings implements Rehearsal.Audience {
     }
 
     private void keep(ConfigHash hash, byte[] text) {
-        if (bytes + text.length <= MOST_BYTES && texts.putIfAbsent(hash, text) == null) {
+        if (bytes + text.length <= MAX_BYTES && texts.putIfAbsent(hash, text) == null) {
             bytes += text.length;
         }
     }
@@ -146,12 +146,12 @@ final class Findings implements Rehearsal.Audience {
 
     private void count(LossKey found, Agent agent) {
         LossKey key =
-                losses.size() < MOST_REASONS || losses.containsKey(found)
+                losses.size() < MAX_REASONS || losses.containsKey(found)
                         ? found
                         : new LossKey(found.kind(), found.fleet(), "for other reasons");
         LossCount count = losses.computeIfAbsent(key, _ -> new LossCount());
         count.agents++;
-        if (count.examples.size() < MOST_EXAMPLES) {
+        if (count.examples.size() < MAX_EXAMPLES) {
             String host = agent.description().hostName();
             count.examples.add(host.isEmpty() ? agent.id().toString() : host);
         }

@@ -254,14 +254,14 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                 waves,
                 Forecast.of(
                         RolloutView.of(rollout, List.of(), situation.surroundings()),
-                        crowds(create.targets(), agents),
+                        targetGroups(create.targets(), agents),
                         now),
                 situation.live().map(live -> live.rollout().id()),
                 replaces);
     }
 
     /** As the database counts them for a rollout that there is. */
-    private static List<Estimate.Crowd> crowds(
+    private static List<Estimate.TargetGroup> targetGroups(
             List<RolloutTarget> targets, Map<AgentId, Candidate> agents) {
         record Group(int wave, String timezone) {}
 
@@ -274,10 +274,10 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
             sites.computeIfAbsent(new Group(target.wave(), place.timezone()), _ -> new TreeMap<>())
                     .merge(place.site(), 1, Integer::sum);
         }
-        List<Estimate.Crowd> crowds = new ArrayList<>();
+        List<Estimate.TargetGroup> groups = new ArrayList<>();
         sites.forEach((group, bySite) ->
-                crowds.add(
-                        new Estimate.Crowd(
+                groups.add(
+                        new Estimate.TargetGroup(
                                 group.wave(),
                                 group.timezone(),
                                 bySite.values().stream().mapToInt(Integer::intValue).sum(),
@@ -285,6 +285,6 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                                         .mapToInt(Integer::intValue)
                                         .max()
                                         .orElse(0))));
-        return crowds;
+        return groups;
     }
 }

@@ -8,19 +8,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Bounds for configurations that are rendered because somebody looks at them: a replica makes few
- * at a time, and none for long. Thread-safe.
+ * Limits the concurrency and the duration of the renderings that API requests cause on a replica.
+ * Thread-safe.
  */
 public final class RenderingTurns {
     /** After that no further template is evaluated; one alone takes at most as long. */
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(5);
 
     /** Each may hold some megabytes and keep a processor busy. */
-    private static final int AT_A_TIME = 2;
+    private static final int MAX_CONCURRENT = 2;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Turns turns = new Turns(AT_A_TIME, PATIENCE);
+    private final Turns turns = new Turns(MAX_CONCURRENT, ACQUIRE_TIMEOUT);
     private final InstantSource clock;
 
     public RenderingTurns(InstantSource clock) {
@@ -33,7 +33,7 @@ public final class RenderingTurns {
      */
     public <T> T take(Function<BooleanSupplier, T> rendering) {
         return turns.take(() -> {
-            Instant end = clock.instant().plus(LONGEST);
+            Instant end = clock.instant().plus(MAX_DURATION);
             return rendering.apply(() -> clock.instant().isAfter(end));
         });
     }

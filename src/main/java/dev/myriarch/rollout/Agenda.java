@@ -20,16 +20,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Says which targets of a large rollout a tick has to read: those whose agents have changed, those
- * whose time has come, and the next ones in the queue for which there is a slot.
+ * Selects the targets of a large configuration rollout that a tick has to load: those whose agents
+ * have changed, those that are due, and the next queued ones for which a slot is free.
  *
- * <p>Each target is still judged on its rows of that moment. The agenda begins anew, with everybody
- * due, whenever the rollout is not as the last part left it, so a new leader needs nothing of the
- * one before. Not thread-safe.
+ * <p>Each target is still evaluated on its current rows. Whenever the rollout differs from what the
+ * last batch wrote, the queue is rebuilt with every target due, so a new leader needs no state from
+ * the previous one. Not thread-safe.
  */
 public final class Agenda {
     /** News can be lost when the database fails over, and a window closes without any. */
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
     /** Each statement of a write may add a microsecond to the time of the rollout. */
     private static final Duration ONE_WRITE = Duration.ofMillis(1);
@@ -93,7 +93,7 @@ public final class Agenda {
                     && decision.rolloutChanges()
                             .allMatch(RolloutChange.SetProgress.class::isInstance)
                     && decision.wakeAt()
-                            .filter(at -> !at.isAfter(now) && !at.equals(tick.unseen().due()))
+                            .filter(at -> !at.isAfter(now) && !at.equals(tick.unloaded().due()))
                             .isEmpty();
         }
     }
@@ -133,7 +133,7 @@ public final class Agenda {
             beginAnew(view, view.surroundings().readOnly() ? Map.of() : targets.get());
             expected = found;
             lastWrite = view.rollout().state().updatedAt();
-            validUntil = now.plus(LONGEST);
+            validUntil = now.plus(MAX_AGE);
         }
         // Nobody starts before it is known how those fare that were started.
         Set<AgentId> chosen =
@@ -145,9 +145,9 @@ public final class Agenda {
                     new Slots(view.policy(), view.rollout().counts().inProgress()).besides(bySite);
             chosen = choose(item -> !item.due().isAfter(now) || takesSlot(slots, item));
         }
-        Unseen unseen =
+        Unseen unloaded =
                 new Unseen(dueBesides(chosen, now), items.size() - chosen.size(), lost, bySite, 0);
-        return new Part(List.copyOf(chosen), new EngineEvent.Tick(unseen));
+        return new Part(List.copyOf(chosen), new EngineEvent.Tick(unloaded));
     }
 
     private void beginAnew(RolloutView view, Map<AgentId, TargetStatus> targets) {

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Says in words how far checks are. */
+/** Formats the condition and the progress of a wave's checks for operators. */
 public final class CheckWords {
     /** Types of events in the timeline. */
     public static final String PASSED = "check_passed";

@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What all targets of one decision have in common. Confined to that decision. */
+/**
+ * The inputs that all targets of one decision share: rollout, policy, time and the start times per
+ * time zone. Confined to that decision.
+ */
 final class Context {
     /** Annotation of a rollout for which an operator has lifted the freezes. */
     static final String FREEZE_OVERRIDE = "freezeOverride";

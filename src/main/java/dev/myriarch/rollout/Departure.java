@@ -4,7 +4,7 @@ import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.rollout.Verdict.Becomes;
 import java.util.Optional;
 
-/** Targets whose agent does not belong to the rollout any more. */
+/** Ends a target whose agent was deleted, left the fleet, or is no longer configured by it. */
 final class Departure {
     private Departure() {}
 

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A rollout as it is after the steps that were decided so far. Confined to one decision. */
+/**
+ * The working copy of a rollout during one decision. It collects the changes and effects of each
+ * step and builds the {@link Decision}. Confined to that decision.
+ */
 final class Draft {
     private final Context context;
     private final List<WaveDraft> waves;
@@ -190,9 +193,9 @@ final class Draft {
      * The view is only a part. The last part stores when to wake up: otherwise a look that changes
      * nothing would write, and two leaders would keep each other awake.
      */
-    void besides(Unseen unseen) {
-        wake(unseen.due());
-        isFollowedAtOnce = !context.targets().isEmpty() && !unseen.due().isAfter(context.now());
+    void besides(Unseen unloaded) {
+        wake(unloaded.due());
+        isFollowedAtOnce = !context.targets().isEmpty() && !unloaded.due().isAfter(context.now());
     }
 
     Decision decision() {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** Why a decision about a rollout is due. */
 public sealed interface EngineEvent {
     /** Time has passed, or an agent has reported something. */
-    record Tick(Unseen unseen) implements EngineEvent {
+    record Tick(Unseen unloaded) implements EngineEvent {
         /** On a view with all the targets that a tick needs. */
         public Tick() {
             this(Unseen.NONE);

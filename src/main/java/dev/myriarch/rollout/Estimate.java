@@ -28,10 +28,10 @@ public record Estimate(Optional<Instant> earliestEnd, Optional<Instant> latestEn
      * Agents of a wave that were not started, and that may start at the same times.
      *
      * @param timezone as the agents report it, may be empty
-     * @param mostOfSite how many of them are of the largest site
+     * @param largestSite how many of them are of the largest site
      */
-    public record Crowd(int wave, String timezone, int agents, int mostOfSite) {
-        public Crowd {
+    public record TargetGroup(int wave, String timezone, int agents, int largestSite) {
+        public TargetGroup {
             Objects.requireNonNull(timezone, "timezone");
         }
     }

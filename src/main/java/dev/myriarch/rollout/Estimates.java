@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Says when rollouts are over. An estimate holds as long as its rollout stays as it is, and for a
- * few seconds while agents change all the time, however many people look. Thread-safe.
+ * Computes and caches when rollouts will finish, so that the cost does not grow with the number of
+ * viewers. An estimate is reused for up to five minutes while its rollout is unchanged, and for 15
+ * seconds while targets keep changing. Thread-safe.
  */
 public final class Estimates {
-    private static final Duration GOOD_FOR = Duration.ofSeconds(15);
-    private static final Duration AT_MOST = Duration.ofMinutes(5);
-    private static final int MOST = 200;
+    private static final Duration MAX_AGE_AFTER_CHANGE = Duration.ofSeconds(15);
+    private static final Duration MAX_AGE = Duration.ofMinutes(5);
+    private static final int MAX_ENTRIES = 200;
 
     private final RolloutViews views;
     private final RolloutStore rollouts;
@@ -30,7 +31,8 @@ public final class Estimates {
         boolean holds(Rollout.State now, Instant time) {
             Duration age = Duration.between(at, time);
             return status == now.status()
-                    && age.compareTo(state.equals(now.updatedAt()) ? AT_MOST : GOOD_FOR) < 0;
+                    && age.compareTo(state.equals(now.updatedAt()) ? MAX_AGE : MAX_AGE_AFTER_CHANGE)
+                            < 0;
         }
     }
 
@@ -68,7 +70,7 @@ public final class Estimates {
             return before.get().estimate();
         }
         boolean isLive = rollout.state().status().isLive();
-        List<Estimate.Crowd> waiting =
+        List<Estimate.TargetGroup> waiting =
                 isLive && Forecast.needsZones(view.policy())
                         ? views.waiting(rollout.id(), view.policy())
                         : Forecast.anywhere(rollout);
@@ -96,7 +98,7 @@ public final class Estimates {
         try {
             known.remove(id);
             known.put(id, estimate);
-            if (known.size() > MOST) {
+            if (known.size() > MAX_ENTRIES) {
                 known.remove(known.keySet().iterator().next());
             }
         } finally {

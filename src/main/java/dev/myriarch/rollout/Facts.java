@@ -10,7 +10,11 @@ import dev.myriarch.rollout.Observations.Before;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Whether an agent has what a rollout speaks of: a hash or a version, as {@code Refs} keeps it. */
+/**
+ * Compares what an agent reports with a target's reference, which is a configuration hash or a
+ * version as {@code Refs} stores it. Also classifies the agent's health and finds why it rejected
+ * the reference.
+ */
 final class Facts {
     private Facts() {}
 

@@ -2,7 +2,7 @@ package dev.myriarch.rollout;
 
 import dev.myriarch.base.GoDuration;
 import dev.myriarch.gitops.RolloutPolicy.Freeze;
-import dev.myriarch.rollout.Estimate.Crowd;
+import dev.myriarch.rollout.Estimate.TargetGroup;
 import dev.myriarch.rollout.StartTimes.StartTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ public final class Forecast {
      * @param view as for a tick: with the targets that are under way
      * @param waiting every target that was not started
      */
-    public static Optional<Estimate> of(RolloutView view, List<Crowd> waiting, Instant now) {
+    public static Optional<Estimate> of(RolloutView view, List<TargetGroup> waiting, Instant now) {
         return switch (view.rollout().state().status()) {
             case PENDING, RUNNING, WAITING_APPROVAL ->
                     Optional.of(new Forecast(view).estimate(waiting, now));
@@ -55,24 +55,24 @@ public final class Forecast {
         };
     }
 
-    /** The crowds of a rollout whose agents may all start at any time. */
-    public static List<Crowd> anywhere(Rollout rollout) {
-        List<Crowd> crowds = new ArrayList<>();
+    /** The groups of a rollout whose agents may all start at any time. */
+    public static List<TargetGroup> anywhere(Rollout rollout) {
+        List<TargetGroup> groups = new ArrayList<>();
         for (int wave = 0; wave < rollout.waves().size(); wave++) {
             TargetCounts counts = rollout.waves().get(wave).counts();
             int agents = counts.of(TargetStatus.PENDING) + counts.of(TargetStatus.WAITING_WINDOW);
             if (agents > 0) {
-                crowds.add(new Crowd(wave, "", agents, agents));
+                groups.add(new TargetGroup(wave, "", agents, agents));
             }
         }
-        return crowds;
+        return groups;
     }
 
     private static Estimate unknown(String because) {
         return new Estimate(Optional.empty(), Optional.empty(), because);
     }
 
-    private Estimate estimate(List<Crowd> waiting, Instant now) {
+    private Estimate estimate(List<TargetGroup> waiting, Instant now) {
         PolicySnapshot.Timing timing = policy.timing();
         Optional<Instant> earliest = end(waiting, now, timing.healthWait(), false);
         if (earliest.isEmpty()) {
@@ -126,18 +126,20 @@ public final class Forecast {
      * @param each what an agent takes
      * @param isSlow whether agents that run now have just begun, and some are offline
      */
-    private Optional<Instant> end(List<Crowd> waiting, Instant now, Duration each, boolean isSlow) {
+    private Optional<Instant> end(
+            List<TargetGroup> waiting, Instant now, Duration each, boolean isSlow) {
         Optional<Instant> at = Optional.of(now);
         for (int wave = 0; wave < rollout.waves().size() && at.isPresent(); wave++) {
             int index = wave;
-            List<Crowd> crowds = waiting.stream().filter(crowd -> crowd.wave() == index).toList();
+            List<TargetGroup> groups =
+                    waiting.stream().filter(group -> group.wave() == index).toList();
             int running = isSlow ? rollout.waves().get(wave).counts().inProgress() : 0;
             Instant begin = at.get();
-            at = new Rounds(crowds, each, isSlow).end(begin, running);
+            at = new Rounds(groups, each, isSlow).end(begin, running);
             if (!isSlow) {
                 Instant proven = provenAt(wave, now);
                 at = at.map(end -> later(end, proven));
-            } else if (!crowds.isEmpty()) {
+            } else if (!groups.isEmpty()) {
                 Instant skipped = begin.plus(policy.timing().offlineGracePeriod());
                 at = at.map(end -> later(end, skipped));
             }
@@ -181,16 +183,16 @@ public final class Forecast {
 
     /** One wave. Confined to one forecast. */
     private final class Rounds {
-        private final List<Crowd> crowds;
+        private final List<TargetGroup> groups;
         private final Duration each;
         private final boolean isSlow;
         private final int[] left;
 
-        Rounds(List<Crowd> crowds, Duration each, boolean isSlow) {
-            this.crowds = crowds;
+        Rounds(List<TargetGroup> groups, Duration each, boolean isSlow) {
+            this.groups = groups;
             this.isSlow = isSlow;
             this.each = each;
-            this.left = crowds.stream().mapToInt(Crowd::agents).toArray();
+            this.left = groups.stream().mapToInt(TargetGroup::agents).toArray();
         }
 
         Optional<Instant> end(Instant begin, int running) {
@@ -230,7 +232,7 @@ public final class Forecast {
         private boolean take(Instant at, int slots) {
             int free = slots;
             for (int index = 0; index < left.length && free > 0; index++) {
-                if (left[index] > 0 && startTime(crowds.get(index), at).obstacle().isEmpty()) {
+                if (left[index] > 0 && startTime(groups.get(index), at).obstacle().isEmpty()) {
                     int taken = Math.min(free, left[index]);
                     left[index] -= taken;
                     free -= taken;
@@ -243,23 +245,23 @@ public final class Forecast {
         private Optional<Instant> next(Instant at) {
             return IntStream.range(0, left.length)
                     .filter(index -> left[index] > 0)
-                    .mapToObj(index -> startTime(crowds.get(index), at).next())
+                    .mapToObj(index -> startTime(groups.get(index), at).next())
                     .flatMap(Optional::stream)
                     .min(Instant::compareTo);
         }
 
-        private StartTime startTime(Crowd crowd, Instant at) {
+        private StartTime startTime(TargetGroup group, Instant at) {
             PolicySnapshot.Windows windows = policy.windows();
             return StartTimes.of(
                     windows.windows(),
                     freezes,
-                    Zones.of(crowd.timezone(), windows.defaultTimezone()),
+                    Zones.of(group.timezone(), windows.defaultTimezone()),
                     at);
         }
 
         /** How often the largest site has to take its turn. */
         private long turnsOfSite() {
-            long most = crowds.stream().mapToLong(Crowd::mostOfSite).max().orElse(0);
+            long most = groups.stream().mapToLong(TargetGroup::largestSite).max().orElse(0);
             return policy.gates()
                     .siteLimit()
                     .map(limit -> (most + limit.limit() - 1) / limit.limit())

@@ -8,13 +8,16 @@ import java.time.Instant;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** What a tick does with a rollout that is on its way forward, paused or waiting for approval. */
+/**
+ * One tick of a rollout that is pending, running, paused or waiting for approval: evaluates the
+ * running targets, applies the failure threshold, advances the waves and starts targets.
+ */
 final class ForwardRound {
     private ForwardRound() {}
 
-    static Decision decide(RolloutView view, Unseen unseen, Instant now) {
+    static Decision decide(RolloutView view, Unseen unloaded, Instant now) {
         Draft draft = new Draft(view, now);
-        draft.besides(unseen);
+        draft.besides(unloaded);
         if (draft.status() == RolloutStatus.PENDING) {
             draft.set(RolloutStatus.RUNNING, "started", "info", "rollout started");
         }
@@ -29,7 +32,7 @@ final class ForwardRound {
         if (draft.status() != RolloutStatus.PAUSED && !stops(draft)) {
             WaveSteps.advance(draft);
             if (draft.status() == RolloutStatus.RUNNING) {
-                Starts.start(draft, view, unseen);
+                Starts.start(draft, view, unloaded);
             }
         }
         return draft.decision();

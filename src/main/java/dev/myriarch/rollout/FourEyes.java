@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a person may approve a change when the policy requires an approver other than the author.
- * An approver who cannot be told apart from the author is refused.
+ * Enforces separation of duties: if the policy requires it, the approver must not be the change's
+ * author. An approver who cannot be distinguished from the author is rejected.
  */
 final class FourEyes {
     /**

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Agents that lack what a live rollout brings, and came after it was created. */
+/**
+ * Adds targets to a live rollout for agents that need its change and appeared after it was created.
+ */
 final class Latecomers {
     private Latecomers() {}
 

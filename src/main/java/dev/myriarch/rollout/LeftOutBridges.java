@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Says that rollouts of versions leave a Bridge out: its collectors are resources of a cluster, and
- * an image of theirs changes there. It does so once for each Bridge and version in a term of the
- * leader. Confined to the job that plans.
+ * Records an agent event and an audit record when a version rollout skips a Bridge, whose
+ * collectors are cluster resources that are updated through their image. Records once per Bridge,
+ * version and leader term. Confined to the planning job.
  */
 public final class LeftOutBridges {
     private final Transactions<Stores> transactions;

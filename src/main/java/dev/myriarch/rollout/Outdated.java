@@ -5,7 +5,10 @@ import dev.myriarch.rollout.FleetView.Goal;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whether a live rollout brings something that is not wanted any more. */
+/**
+ * Decides whether a live rollout must be superseded because its configuration or version is no
+ * longer the fleet's target.
+ */
 final class Outdated {
     private Outdated() {}
 

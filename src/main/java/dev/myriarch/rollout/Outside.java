@@ -1,8 +1,8 @@
 package dev.myriarch.rollout;
 
 /**
- * Where the {@link Effect}s of decisions go that are not about configurations. All of it returns at
- * once: a decision never waits for another system. Thread-safe.
+ * Runs the {@link Effect}s that involve other systems: notifications, executor calls and checks.
+ * Every method returns immediately, so a decision never waits for another system. Thread-safe.
  */
 @FunctionalInterface
 public interface Outside {

@@ -5,7 +5,7 @@ import dev.myriarch.rollout.RolloutStore.LatestTarget;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What the planner does with an agent that lacks something. */
+/** What the planner does for an agent that does not have the fleet's configuration or version. */
 enum Relevance {
     /** Nothing: it has what it is to have, or its last attempt stands in the way. */
     NONE,

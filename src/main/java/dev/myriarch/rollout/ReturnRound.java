@@ -10,7 +10,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
-/** The way back: every agent that was started gets again what it had before. */
+/**
+ * One tick of a rollout that is rolling back: every target that was started gets its previous
+ * configuration or version.
+ */
 final class ReturnRound {
     private ReturnRound() {}
 
@@ -46,20 +49,20 @@ final class ReturnRound {
         }
     }
 
-    static Decision decide(RolloutView view, Unseen unseen, Instant now) {
+    static Decision decide(RolloutView view, Unseen unloaded, Instant now) {
         Draft draft = new Draft(view, now);
-        draft.besides(unseen);
+        draft.besides(unloaded);
         List<Update> updates = new ArrayList<>();
-        int open = unseen.open();
-        int lost = unseen.lost();
+        int open = unloaded.open();
+        int lost = unloaded.lost();
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
             if (ReturnRules.isDue(target)) {
-                target = sendBack(draft, each, updates);
-            } else if (ReturnRules.isReturning(target)) {
+                target = startRollback(draft, each, updates);
+            } else if (ReturnRules.isRollingBack(target)) {
                 target = watch(draft, each);
             }
-            open += ReturnRules.isDue(target) || ReturnRules.isReturning(target) ? 1 : 0;
+            open += ReturnRules.isDue(target) || ReturnRules.isRollingBack(target) ? 1 : 0;
             lost += ReturnRules.isLost(target) ? 1 : 0;
         }
         if (!updates.isEmpty()) {
@@ -84,14 +87,14 @@ final class ReturnRound {
         }
     }
 
-    /** The target as it is then; the same one while it cannot be sent back yet. */
-    private static RolloutTarget sendBack(Draft draft, TargetView view, List<Update> updates) {
+    /** The target as it is then; the same one while it cannot be rolled back yet. */
+    private static RolloutTarget startRollback(Draft draft, TargetView view, List<Update> updates) {
         Context context = draft.context();
         RolloutTarget target = view.target();
         Becomes next =
                 Departure.of(context, view, TargetStatus.SKIPPED)
                         .map(Becomes.class::cast)
-                        .orElseGet(() -> returning(context, target, view.agent().orElseThrow()));
+                        .orElseGet(() -> rollingBack(context, target, view.agent().orElseThrow()));
         TargetStatus status = next.state().status();
         if (status == TargetStatus.SKIPPED || status == TargetStatus.CANCELLED) {
             return updated(draft, view, next);
@@ -112,7 +115,7 @@ final class ReturnRound {
     }
 
     /** What becomes of a target that is sent back now. */
-    private static Becomes returning(Context context, RolloutTarget target, AgentView agent) {
+    private static Becomes rollingBack(Context context, RolloutTarget target, AgentView agent) {
         State state = target.state();
         String from = target.refs().from();
         if (context.kind() == RolloutKind.CONFIG && Facts.has(context.kind(), agent, from)) {

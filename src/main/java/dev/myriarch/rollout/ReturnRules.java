@@ -4,11 +4,14 @@ import dev.myriarch.rollout.Verdict.Becomes;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Whether an agent is back at what it had before the rollout. */
+/**
+ * Decides whether a target still has to be rolled back, and whether its rollback has succeeded or
+ * failed.
+ */
 final class ReturnRules {
     private ReturnRules() {}
 
-    /** Whether the target still has to be sent back. */
+    /** Whether the target still has to be rolled back. */
     static boolean isDue(RolloutTarget target) {
         boolean wasStarted =
                 TargetStatus.STARTED.contains(target.state().status())
@@ -18,13 +21,13 @@ final class ReturnRules {
                 && target.observations().returningSince().isEmpty();
     }
 
-    /** Whether it was sent back and is not there yet. */
-    static boolean isReturning(RolloutTarget target) {
+    /** Whether its rollback has started and not finished. */
+    static boolean isRollingBack(RolloutTarget target) {
         return target.state().status() == TargetStatus.IN_PROGRESS
                 && target.observations().returningSince().isPresent();
     }
 
-    /** Whether it was sent back and did not get there. */
+    /** Whether its rollback has failed. */
     static boolean isLost(RolloutTarget target) {
         return target.state().status() == TargetStatus.FAILED
                 && target.observations().returningSince().isPresent();
@@ -64,7 +67,7 @@ final class ReturnRules {
                 "the agent did not roll back in time" + ApplyRules.updaterDisagrees(agent, from));
     }
 
-    /** Both errors matter: why it had to go back, and why it could not. */
+    /** Both errors matter: why it had to roll back, and why it could not. */
     static Becomes failed(Context context, RolloutTarget target, String reason, String message) {
         String before = target.state().message();
         String both = before.isEmpty() ? message : message + "; before that: " + before;

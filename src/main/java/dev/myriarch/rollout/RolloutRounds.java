@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Plans and decides when there was an event, and now and then without one. Any thread may tell of
- * events; one at a time runs a round.
+ * Runs the planner and the engine after an event, and periodically without one. Any thread may
+ * signal an event; one thread at a time calls {@link #run}.
  */
 public final class RolloutRounds {
     private final InstantSource clock;

@@ -59,7 +59,7 @@ public interface RolloutViews {
     RolloutView listed(Rollout rollout, RolloutView.Surroundings around);
 
     /** The targets of a rollout that were not started, counted by wave and time zone. */
-    List<Estimate.Crowd> waiting(RolloutId id, PolicySnapshot policy);
+    List<Estimate.TargetGroup> waiting(RolloutId id, PolicySnapshot policy);
 
     /**
      * How many agents of these fleets report which time zone, the empty one for none.

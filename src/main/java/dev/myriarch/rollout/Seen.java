@@ -6,13 +6,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What an operator saw before asking for an action; what has changed since is a conflict.
+ * The state in which an operator expects a rollout to be when requesting an action. The action is
+ * rejected if the rollout has changed since.
  *
  * @param status empty for any
  * @param wave index of the wave to approve; empty for the one that waits
  */
 public record Seen(Optional<RolloutStatus> status, Optional<Integer> wave) {
-    public static final Seen ANYTHING = new Seen(Optional.empty(), Optional.empty());
+    public static final Seen NONE = new Seen(Optional.empty(), Optional.empty());
 
     public Seen {
         Objects.requireNonNull(status, "status");

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** How many agents may still start to change. Confined to one decision. */
+/**
+ * Counts how many more targets may start under the policy's overall and per-site concurrency
+ * limits. Confined to one decision.
+ */
 final class Slots {
     private final Optional<SiteLimit> siteLimit;
     private final Map<String, Integer> bySite = new HashMap<>();

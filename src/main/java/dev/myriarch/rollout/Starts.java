@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Starts the targets that may start, as many as the policy allows. Confined to one decision. */
+/**
+ * Starts the eligible targets, up to the concurrency limits of the policy. Confined to one
+ * decision.
+ */
 final class Starts {
     private final Draft draft;
     private final Slots slots;
@@ -24,13 +27,13 @@ final class Starts {
         this.slots = slots;
     }
 
-    static void start(Draft draft, RolloutView view, Unseen unseen) {
+    static void start(Draft draft, RolloutView view, Unseen unloaded) {
         int running = draft.waves().stream().mapToInt(WaveDraft::running).sum();
         Starts starts =
                 new Starts(
                         draft,
-                        Slots.of(view, running + unseen.reserved(), draft::statusOf)
-                                .besides(unseen.runningBySite()));
+                        Slots.of(view, running + unloaded.reserved(), draft::statusOf)
+                                .besides(unloaded.runningBySite()));
         List<Waiting> waiting = starts.settle(view);
         if (ForwardRound.failedWave(draft).isPresent()) {
             // Some cannot start at all, and these are enough to stop the others.

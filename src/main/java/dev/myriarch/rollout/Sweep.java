@@ -11,9 +11,9 @@ import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Ticks a large rollout of versions part by part: first the targets that are under way, then the
- * queue until the slots are taken. An {@link Agenda} would not do, because updaters make no news
- * and executors write between the ticks. Not thread-safe.
+ * Ticks a large version rollout page by page: first the targets in progress, then the queued ones
+ * until all slots are taken. An {@link Agenda} cannot be used, because updater reports raise no
+ * change events and executors write between ticks. Not thread-safe.
  */
 public final class Sweep {
     /** Far back in the queue, agents leave and windows close too. */

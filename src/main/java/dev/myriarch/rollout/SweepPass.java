@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The decisions of one tick of a {@link Sweep}. The executor gets the updates of all parts at the
- * end, as it takes one call at a time. They are only proposals: {@link ExecutorSteps#ask} checks
- * rules and slots again. Confined to the tick.
+ * The decisions of one tick of a {@link Sweep}. The updates of all pages go to the executor at the
+ * end, because it takes one call at a time. They are only proposals: {@link ExecutorSteps#ask}
+ * checks rules and slots again. Confined to the tick.
  */
 final class SweepPass {
     private static final int ATTEMPTS = 20;
@@ -28,7 +28,7 @@ final class SweepPass {
     private Instant due = Verdict.NEVER;
     private int running;
     private int reserved;
-    private int returning;
+    private int rollingBack;
     private int lost;
 
     SweepPass(RolloutView begin, Sweep.Store store, InstantSource clock) {
@@ -74,12 +74,12 @@ final class SweepPass {
         // A rollback ends only on parts that were all read from the same state.
         boolean isUnsure =
                 state.status() == RolloutStatus.ROLLING_BACK
-                        && returning == 0
+                        && rollingBack == 0
                         && !state.updatedAt().equals(begin.rollout().state().updatedAt());
         if (hasMovedOn(view) || isUnsure) {
             return Optional.empty();
         }
-        Decision last = decision(view, new Unseen(due, returning, lost, bySite, reserved));
+        Decision last = decision(view, new Unseen(due, rollingBack, lost, bySite, reserved));
         if (!store.write(last) || hasMovedOn(store.view(List.of()))) {
             return Optional.empty();
         }
@@ -97,8 +97,8 @@ final class SweepPass {
         return now.status() != before.status() || now.currentWave() != before.currentWave();
     }
 
-    private Decision decision(RolloutView view, Unseen unseen) {
-        EngineEvent tick = new EngineEvent.Tick(unseen);
+    private Decision decision(RolloutView view, Unseen unloaded) {
+        EngineEvent tick = new EngineEvent.Tick(unloaded);
         Instant now = clock.instant();
         Decision decision = RolloutDecider.decide(view, tick, now);
         if (decision.rolloutChanges().noneMatch(RolloutChange.EndTargets.class::isInstance)) {
@@ -159,7 +159,7 @@ final class SweepPass {
                                 || target.observations().pausedUntil(clock.instant()).isPresent());
         running += isRunning ? 1 : 0;
         reserved += reserves ? 1 : 0;
-        returning += ReturnRules.isDue(target) || ReturnRules.isReturning(target) ? 1 : 0;
+        rollingBack += ReturnRules.isDue(target) || ReturnRules.isRollingBack(target) ? 1 : 0;
         lost += ReturnRules.isLost(target) ? 1 : 0;
         if (isRunning || reserves) {
             agent.ifPresent(each -> bySite.merge(each.place().site(), 1, Integer::sum));

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Lets live rollouts go on, and remembers what spares it work: which of them had nothing to do, and
- * the {@link Agenda} or {@link Sweep} of each large one. A new leader starts empty and looks at
- * everything. Thread-safe.
+ * Advances every live rollout on each tick of the leader. To save work it remembers which rollouts
+ * had nothing to do, and keeps an {@link Agenda} or a {@link Sweep} for each large one. A new
+ * leader starts without that state and checks every rollout. Thread-safe.
  */
 final class Ticks {
     /** Targets of one transaction, for which their agents cannot report. */
@@ -32,7 +32,7 @@ final class Ticks {
     private static final int ROUNDS = 100;
 
     /** A waiting target says that its window has closed when somebody looks, without any event. */
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration MAX_IDLE = Duration.ofMinutes(1);
 
     private final RolloutViews views;
     private final InstantSource clock;
@@ -147,7 +147,7 @@ final class Ticks {
             boolean mayStart = view.get().rollout().change().kind() == RolloutKind.CONFIG;
             Optional<Decision> last = mayStart ? starting(decide) : decide.get();
             if (last.isPresent()) {
-                Instant longest = clock.instant().plus(LONGEST);
+                Instant longest = clock.instant().plus(MAX_IDLE);
                 Instant until = last.get().wakeAt().filter(longest::isAfter).orElse(longest);
                 quiet.put(id, new Quiet(rollout.state(), around, until));
                 return;

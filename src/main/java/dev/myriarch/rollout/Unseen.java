@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * What a tick has to know of the targets that the {@link Agenda} or a {@link Sweep} leaves out of
- * its view.
+ * A summary of the targets that the {@link Agenda} or a {@link Sweep} did not load into the view of
+ * a tick.
  *
- * @param due when the first of them has to be looked at, {@link Instant#MAX} for never
+ * @param due when the first of them has to be evaluated, {@link Instant#MAX} for never
  * @param open how many of them may not be final
- * @param lost how many were sent back and did not get there
- * @param runningBySite how many of them change now; empty where the policy has no limit for sites
- * @param reserved how many of them have a slot and wait for their executor
+ * @param lost how many of them failed to roll back
+ * @param runningBySite how many of them are changing; empty if the policy has no site limit
+ * @param reserved how many of them hold a slot and wait for their executor
  */
 public record Unseen(
         Instant due, int open, int lost, Map<String, Integer> runningBySite, int reserved) {

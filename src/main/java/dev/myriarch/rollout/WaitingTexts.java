@@ -78,7 +78,8 @@ final class WaitingTexts {
 
     private static String updaterDisagrees(TargetView view) {
         RolloutTarget target = view.target();
-        String wanted = ReturnRules.isReturning(target) ? target.refs().from() : target.refs().to();
+        String wanted =
+                ReturnRules.isRollingBack(target) ? target.refs().from() : target.refs().to();
         return view.agent().map(agent -> ApplyRules.updaterDisagrees(agent, wanted)).orElse("");
     }
 

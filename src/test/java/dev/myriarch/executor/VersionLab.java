@@ -463,7 +463,7 @@ public final class VersionLab implements AutoCloseable {
                         newest().orElseThrow().id(),
                         new EngineEvent.Requested(
                                 action, new Person("user:1", Optional.empty()), reason),
-                        Seen.ANYTHING);
+                        Seen.NONE);
     }
 
     public List<String> audit() {

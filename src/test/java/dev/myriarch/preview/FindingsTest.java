@@ -23,7 +23,7 @@ class FindingsTest {
     void agentsThatAllFailForReasonsOfTheirOwnAreCountedTogether() {
         Findings findings = new Findings(TestRepository.empty().snapshot());
         for (int host = 0; host < 5_000; host++) {
-            findings.hear(agent(host), failed("no port for host " + host));
+            findings.onDecision(agent(host), failed("no port for host " + host));
         }
         assertThat(findings.losses()).hasSize(101);
         assertThat(findings.losses().getFirst())

@@ -6,7 +6,7 @@ import static dev.myriarch.rollout.Policies.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.gitops.RolloutPolicy.MaintenanceWindow;
-import dev.myriarch.rollout.Estimate.Crowd;
+import dev.myriarch.rollout.Estimate.TargetGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -94,7 +94,8 @@ class ForecastTest {
         PolicySnapshot policy = plain().perSite(2).policy();
         RolloutView view = RolloutLab.config(policy, 20).view(RolloutLab.TICK);
         Estimate estimate =
-                Forecast.of(view, List.of(new Crowd(0, "", 20, 9)), RolloutLab.START).orElseThrow();
+                Forecast.of(view, List.of(new TargetGroup(0, "", 20, 9)), RolloutLab.START)
+                        .orElseThrow();
         assertThat(estimate.earliestEnd())
                 .contains(RolloutLab.START.plus(policy.timing().healthWait().multipliedBy(5)));
     }
@@ -124,8 +125,8 @@ class ForecastTest {
     void aHugeFleetIsForetoldInABoundedNumberOfRounds() {
         PolicySnapshot policy = plain().concurrent(1).policy();
         RolloutView view = RolloutLab.config(policy, 1).view(RolloutLab.TICK);
-        List<Crowd> crowd = List.of(new Crowd(0, "", 1_000_000, 1));
-        Estimate estimate = Forecast.of(view, crowd, RolloutLab.START).orElseThrow();
+        List<TargetGroup> group = List.of(new TargetGroup(0, "", 1_000_000, 1));
+        Estimate estimate = Forecast.of(view, group, RolloutLab.START).orElseThrow();
         assertThat(estimate.earliestEnd())
                 .contains(
                         RolloutLab.START.plus(

@@ -52,7 +52,7 @@ class FourEyesPgTest {
                 .act(
                         fleet.rollout().id(),
                         new Requested(OperatorAction.APPROVE, person, ""),
-                        Seen.ANYTHING);
+                        Seen.NONE);
     }
 
     private void isRefused(Optional<String> email, String why) {

@@ -477,7 +477,7 @@ class JoiningPgTest {
     private void act(OperatorAction action) {
         var request =
                 new EngineEvent.Requested(action, new Person("user:1", Optional.empty()), "test");
-        assertThat(fleet.replica().act(fleet.rollout().id(), request, Seen.ANYTHING)).isNotNull();
+        assertThat(fleet.replica().act(fleet.rollout().id(), request, Seen.NONE)).isNotNull();
     }
 
     private RolloutStatus status() {

@@ -168,7 +168,7 @@ final class RolloutRunnerPgTest {
     }
 
     private Rollout act(OperatorAction action) {
-        return act(action, Seen.ANYTHING);
+        return act(action, Seen.NONE);
     }
 
     private Rollout act(OperatorAction action, Seen seen) {

@@ -271,7 +271,7 @@ final class TwoRolloutsPgTest {
                         version,
                         new EngineEvent.Requested(
                                 OperatorAction.PAUSE, new Person("user:ada", Optional.empty()), ""),
-                        Seen.ANYTHING);
+                        Seen.NONE);
     }
 
     private void report(String columns) {

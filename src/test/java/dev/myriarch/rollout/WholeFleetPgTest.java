@@ -185,7 +185,7 @@ final class WholeFleetPgTest {
         });
 
         Rollout after =
-                fleet.replica(watched).act(id, request(OperatorAction.RETRY_FAILED), Seen.ANYTHING);
+                fleet.replica(watched).act(id, request(OperatorAction.RETRY_FAILED), Seen.NONE);
 
         assertThat(loads.take()).containsExactly(500, 500, 500, 500, 101);
         assertThat(watched.takeStatements())
@@ -208,7 +208,7 @@ final class WholeFleetPgTest {
         });
         RolloutRunner slow = fleet.replica(watched);
 
-        assertThatThrownBy(() -> slow.act(id, request(OperatorAction.RETRY_FAILED), Seen.ANYTHING))
+        assertThatThrownBy(() -> slow.act(id, request(OperatorAction.RETRY_FAILED), Seen.NONE))
                 .hasMessageContaining("while it was being evaluated");
 
         assertThat(fleet.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
@@ -286,7 +286,7 @@ final class WholeFleetPgTest {
     }
 
     private void act(RolloutId id, OperatorAction action) {
-        Rollout _ = runner.act(id, request(action), Seen.ANYTHING);
+        Rollout _ = runner.act(id, request(action), Seen.NONE);
     }
 
     private void execute(String sql) {

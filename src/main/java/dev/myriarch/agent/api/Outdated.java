@@ -6,7 +6,10 @@ import dev.myriarch.domain.AgentKind;
 import java.util.List;
 import java.util.Optional;
 
-/** Which collectors are older than the newest stable release; none while that is not known. */
+/**
+ * Finds the collectors that are older than the newest stable release. None is outdated while that
+ * release is unknown.
+ */
 final class Outdated {
     private Outdated() {}
 

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where people see a file of the repository on the web, with {@code {commit}} and {@code {path}}.
- * What is not in the settings is guessed for forges that are known by their name.
+ * The URL of a repository file in the forge's web UI, with the placeholders {@code {commit}} and
+ * {@code {path}}. If the settings have none, it is derived from the host name for known forges.
  */
 public final class FileAddress {
     private static final Pattern REMOTE =

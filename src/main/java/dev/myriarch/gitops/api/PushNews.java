@@ -5,11 +5,11 @@ import dev.myriarch.json.JsonObject;
 import java.util.Optional;
 
 /**
- * What the body of a webhook says of a push. GitHub, GitLab, Gitea and Forgejo use the same fields;
- * of others nothing is known, and the repository is looked at all the same.
+ * The branch and commit in the body of a push webhook. GitHub, GitLab, Gitea and Forgejo use the
+ * same fields; any other body leaves both empty and still triggers a sync.
  *
- * @param branch that was pushed to; empty when it is not known
- * @param commit that is its newest one now; empty when it is not known, or the branch is gone
+ * @param branch the branch that was pushed to; empty if unknown
+ * @param commit its new head; empty if unknown, or if the branch was deleted
  */
 record PushNews(Optional<String> branch, Optional<String> commit) {
     private static final String BRANCH = "refs/heads/";

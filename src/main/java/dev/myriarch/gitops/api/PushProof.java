@@ -12,7 +12,10 @@ import java.util.HexFormat;
 import java.util.Optional;
 import javax.crypto.Mac;
 
-/** Whether a webhook comes from somebody who knows the secret. Compares in constant time. */
+/**
+ * Verifies the signature or token of a push webhook against the shared secret. Compares in constant
+ * time.
+ */
 final class PushProof {
     /** Signed times that are further away may be replays. */
     private static final Duration TOLERANCE = Duration.ofMinutes(5);

@@ -6,9 +6,12 @@ import java.util.stream.Stream;
 import org.eclipse.jgit.errors.NoRemoteRepositoryException;
 import org.eclipse.jgit.errors.TooLargeObjectInPackException;
 
-/** Says in plain words why a repository could not be read. */
+/**
+ * Turns a failed fetch into a message for operators, and classifies it as a fault of the remote or
+ * of the local clone.
+ */
 final class GitReason {
-    private static final int LONGEST = 300;
+    private static final int MAX_LENGTH = 300;
 
     private GitReason() {}
 
@@ -65,6 +68,6 @@ final class GitReason {
     /** One short line: part of it may come from the Git server. */
     private static String clean(Throwable failure) {
         String text = String.valueOf(failure.getMessage()).replaceAll("\\p{Cntrl}+", " ");
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
     }
 }

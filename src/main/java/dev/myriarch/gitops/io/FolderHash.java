@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** The revision of files without Git, taken in the order of their paths. Confined to one thread. */
+/**
+ * Computes the revision of files that are not in Git: a SHA-256 over paths and contents, added in
+ * path order. Confined to one thread.
+ */
 final class FolderHash {
     private final MessageDigest digest = Sha256.newDigest();
 

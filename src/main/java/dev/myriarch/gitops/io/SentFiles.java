@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Files that somebody sent, by the rules for folders: the same files have the same revision in a
- * folder.
+ * Reads the files of an API request as a repository, by the rules for directories, so that the same
+ * files have the same revision in both.
  */
 public final class SentFiles {
     private SentFiles() {}

@@ -6,8 +6,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Evidence is signed as a whole, in memory. All that is being made gets a third of the heap.
- * Thread-safe.
+ * Limits the evidence documents in progress to a third of the heap, because each is built and
+ * signed in memory. Thread-safe.
  */
 final class EvidenceRoom {
     /** Three times an estimate for a host: as a target, a tree, a text, and that text in Base64. */

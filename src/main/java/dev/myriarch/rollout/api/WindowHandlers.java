@@ -13,7 +13,7 @@ import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.rollout.Estimate.Crowd;
+import dev.myriarch.rollout.Estimate.TargetGroup;
 import dev.myriarch.rollout.PolicyJson;
 import dev.myriarch.rollout.PolicySnapshot;
 import dev.myriarch.rollout.Rollout;
@@ -123,8 +123,9 @@ public final class WindowHandlers {
         Map<String, Integer> waiting = new TreeMap<>();
         for (Rollout rollout : live) {
             if (use.fleets().contains(rollout.change().fleet())) {
-                for (Crowd crowd : views.waiting(rollout.id(), PolicyJson.read(rollout.policy()))) {
-                    waiting.merge(zone(policy, crowd.timezone()), crowd.agents(), Integer::sum);
+                for (TargetGroup group :
+                        views.waiting(rollout.id(), PolicyJson.read(rollout.policy()))) {
+                    waiting.merge(zone(policy, group.timezone()), group.agents(), Integer::sum);
                 }
             }
         }

@@ -1,8 +1,8 @@
 package dev.myriarch.rollout.pg;
 
 /**
- * A compare-and-set found another state than expected. Rolls back the earlier writes of the
- * transaction.
+ * Thrown when a compare-and-set finds a different state than expected. Rolls back the earlier
+ * writes of the transaction.
  */
 final class MissedException extends RuntimeException {
     MissedException() {

@@ -7,11 +7,11 @@ import java.util.UUID;
 import java.util.stream.Gatherers;
 
 /**
- * Divides a read or a write among several statements. A single statement for a whole fleet would
- * run into its timeout on every try.
+ * Splits a read or a write into statements of limited size. A single statement for a whole fleet
+ * would time out on every attempt.
  */
 final class Pieces {
-    static final int MOST_ROWS = 2_000;
+    static final int MAX_ROWS = 2_000;
 
     private static final String AGENTS =
             "SELECT agent_id FROM rollout_targets WHERE rollout_id = ? ORDER BY agent_id";
@@ -19,7 +19,7 @@ final class Pieces {
     private Pieces() {}
 
     static <T> List<List<T>> of(List<T> all) {
-        return all.stream().gather(Gatherers.windowFixed(MOST_ROWS)).toList();
+        return all.stream().gather(Gatherers.windowFixed(MAX_ROWS)).toList();
     }
 
     /**

@@ -303,12 +303,12 @@ public final class RolloutViewsPg implements RolloutViews {
     }
 
     @Override
-    public List<Estimate.Crowd> waiting(RolloutId id, PolicySnapshot policy) {
+    public List<Estimate.TargetGroup> waiting(RolloutId id, PolicySnapshot policy) {
         return database.list(
                 ViewSql.WAITING,
                 parameters -> AgentViewRow.bind(parameters, policy).uuid(id.uuid()),
                 row ->
-                        new Estimate.Crowd(
+                        new Estimate.TargetGroup(
                                 row.integer("wave"),
                                 row.text("timezone"),
                                 row.integer("agents"),

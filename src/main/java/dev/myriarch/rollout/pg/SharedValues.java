@@ -5,7 +5,7 @@ import dev.myriarch.rollout.RolloutTarget;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Keeps one copy of what many rows have in common. Confined to one statement. */
+/** Interns values that many rows have in common, to save memory. Confined to one statement. */
 final class SharedValues {
     private final Map<Object, Object> known = new HashMap<>();
 

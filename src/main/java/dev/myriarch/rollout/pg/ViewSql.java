@@ -193,7 +193,7 @@ final class ViewSql {
                 SELECT * FROM rollout_news WHERE changed_in >= pg_snapshot_xmax(?::pg_snapshot)
                   AND changed_in < pg_snapshot_xmax(pg_current_snapshot())
                 UNION ALL SELECT * FROM rollout_news
-                WHERE changed_in = ANY (ARRAY(SELECT pg_snapshot_xip(?::pg_snapshot)))) AS unseen
+                WHERE changed_in = ANY (ARRAY(SELECT pg_snapshot_xip(?::pg_snapshot)))) AS unloaded
               GROUP BY rollout_id)
             SELECT r.id, news.agents, pg_current_snapshot()::text AS mark,
               concat_ws(' ', r.updated_at, CASE WHEN r.kind = 'version' THEN clock_timestamp() END) AS state
