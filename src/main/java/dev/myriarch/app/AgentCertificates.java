@@ -18,7 +18,7 @@ import java.time.InstantSource;
  * @param known where they are read
  */
 record AgentCertificates(ClientCertificates known) {
-    private static final Logger LOG = System.getLogger(AgentCertificates.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     static AgentCertificates of(
             ServerSettings.Agents settings, ClientAddress clients, InstantSource clock) {

@@ -16,7 +16,7 @@ import java.time.InstantSource;
  * #unchainedSeconds} by any thread.
  */
 final class AuditChainJob {
-    private static final System.Logger LOG = System.getLogger(AuditChainJob.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.app");
 
     private final AuditChainPg chain;
     private final Leadership leadership;

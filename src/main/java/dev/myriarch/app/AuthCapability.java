@@ -42,7 +42,7 @@ import java.util.Optional;
 
 /** Knows people, programs and agents by their credentials. */
 final class AuthCapability implements Capability {
-    private static final Logger LOG = System.getLogger(AuthCapability.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final Duration USAGE_FLUSH = Duration.ofSeconds(5);
     private static final Duration PROVIDER = Duration.ofMinutes(1);
     private static final Duration SESSIONS = Duration.ofMinutes(10);

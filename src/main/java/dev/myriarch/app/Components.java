@@ -10,7 +10,7 @@ import java.util.Deque;
  * them.
  */
 final class Components implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Components.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     private record Component(String name, AutoCloseable stop) {}
 

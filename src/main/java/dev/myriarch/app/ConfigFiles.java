@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Settings for a start, where everything that is wrong becomes one line. */
 final class ConfigFiles {
-    private static final Logger LOG = System.getLogger(ConfigFiles.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final String FOLDER = "dir:";
 
     private ConfigFiles() {}

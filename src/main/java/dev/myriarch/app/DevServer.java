@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 final class DevServer implements AutoCloseable {
     private final Components components;
     private final URI url;
-    private static final Logger LOG = System.getLogger(DevServer.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     private final DevCredentials credentials;
     private final Optional<String> metricsAddress;

@@ -18,7 +18,7 @@ final class FatalErrorHandler implements Thread.UncaughtExceptionHandler {
     /** Of a server that ended itself. */
     static final int EXIT_CODE = 70;
 
-    private static final Logger LOG = System.getLogger(FatalErrorHandler.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     /** Made beforehand: there may be no memory left for a text. */
     private static final byte[] NO_MEMORY =

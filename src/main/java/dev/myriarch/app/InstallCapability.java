@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
 
 /** New hosts get what they install from the server, and people the command for them. */
 final class InstallCapability implements Capability {
-    private static final Logger LOG = System.getLogger(InstallCapability.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
     private final ServerSettings settings;

@@ -29,7 +29,7 @@ import java.util.Optional;
 
 /** One replica on an external database, as {@code myriarchd serve} runs it. */
 final class ProductionServer implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(ProductionServer.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     private final Components components;
     private final ThreadHttpServer listener;

@@ -18,7 +18,7 @@ import java.util.Map;
 
 /** Lets an administrator stop every change of agents, on all replicas. */
 final class ReadOnlyCapability implements Capability {
-    private static final Logger LOG = System.getLogger(ReadOnlyCapability.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     /** How late a replica may be that misses the event. */
     private static final Duration READ = Duration.ofSeconds(1);

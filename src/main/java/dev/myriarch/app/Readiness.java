@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * many, cost one short statement in that time. Thread-safe.
  */
 final class Readiness implements BooleanSupplier {
-    private static final Logger LOG = System.getLogger(Readiness.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** How long the last result is still given out while a newer query has not returned. */

@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Looks for new releases and says what they mean for the fleets. */
 final class ReleasesCapability implements Capability {
-    private static final Logger LOG = System.getLogger(ReleasesCapability.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     /** How often it is looked whether it is time to ask the source; that is one small read. */
     private static final Duration TICK = Duration.ofMinutes(1);

@@ -18,7 +18,7 @@ import java.util.Map;
  * replica looks, so that a new leader knows already.
  */
 final class ReplicasCapability implements Capability {
-    private static final Logger LOG = System.getLogger(ReplicasCapability.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final Duration SWEEP = Duration.ofSeconds(15);
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
 

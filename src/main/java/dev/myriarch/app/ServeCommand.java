@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         description = "Runs one replica on an external PostgreSQL.",
         mixinStandardHelpOptions = true)
 final class ServeCommand implements Callable<Integer> {
-    private static final Logger LOG = System.getLogger(ServeCommand.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     @Option(
             names = {"-c", "--config"},

@@ -14,7 +14,7 @@ import java.util.Optional;
  * stopped: first nobody is let in, then agents and streams are sent away, then the jobs end.
  */
 final class Server {
-    private static final Logger LOG = System.getLogger(Server.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     private final ServerSettings settings;
     private final Core core;

@@ -16,7 +16,7 @@ import java.util.function.Function;
  * Runs a server until SIGTERM, SIGINT or a failure that it reports, then shuts it down gracefully.
  */
 final class StopSignal {
-    private static final Logger LOG = System.getLogger(StopSignal.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     /** For what ends after the listener: jobs, subscriptions, the database. */
     private static final Duration GRACE = Duration.ofSeconds(20);

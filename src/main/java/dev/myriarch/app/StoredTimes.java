@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * replica has flushed its own again. Thread-safe.
  */
 final class StoredTimes {
-    private static final Logger LOG = System.getLogger(StoredTimes.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final Duration JUMP = Duration.ofSeconds(5);
 
     private final InstantSource clock;

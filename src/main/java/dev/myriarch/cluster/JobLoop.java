@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** The loop of one job. Thread-safe: its state is under {@code lock}, which no run holds. */
 final class JobLoop implements JobRunner.Started {
-    private static final Logger LOG = System.getLogger(JobLoop.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.cluster");
 
     private static final int SHOWN_FRAMES = 12;
 

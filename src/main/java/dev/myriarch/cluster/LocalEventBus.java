@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /** Events inside one process, for a single replica and for tests. Thread-safe. */
 public final class LocalEventBus implements EventBus, AutoCloseable {
     static final int BUFFER = 256;
-    private static final Logger LOG = System.getLogger(LocalEventBus.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.cluster");
 
     private final List<LocalSubscription> subscriptions = new CopyOnWriteArrayList<>();
     private final Consumer<String> dropped;

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * no more. For work without effects, or whose effects may come at any time. Thread-safe.
  */
 public final class TimeLimiter {
-    private static final Logger LOG = System.getLogger(TimeLimiter.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.cluster");
 
     private static final int SHOWN_FRAMES = 12;
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * idle connections wait in a concurrent deque, no lock is held over I/O.
  */
 final class ConnectionPool implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(ConnectionPool.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.db");
 
     /** A connection that was used within this time is taken as alive. */
     private static final long TRUSTED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * Thread-safe.
  */
 public final class DedicatedSessions {
-    private static final Logger LOG = System.getLogger(DedicatedSessions.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.db");
 
     private final Connections connections;
     private final Connections withoutUserTimeout;

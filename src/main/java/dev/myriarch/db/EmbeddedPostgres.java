@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  * end is. Thread-safe, as nothing changes after the start.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(EmbeddedPostgres.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.db");
     private static final String USER = "postgres";
     private static final int PORT_ATTEMPTS = 5;
     private static final Duration START_LIMIT = Duration.ofSeconds(60);

@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  * at a session advisory lock. Confined to one thread.
  */
 public final class Migrations {
-    private static final Logger LOG = System.getLogger(Migrations.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.db");
 
     /** Any number nobody else uses on the database. */
     static final long LOCK_KEY = 7_012_023;

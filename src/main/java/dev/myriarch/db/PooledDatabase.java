@@ -20,7 +20,7 @@ import java.util.function.Function;
  * on this one would need a second connection and could wait for its own transaction.
  */
 public final class PooledDatabase extends ForwardingDatabase implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(PooledDatabase.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.db");
     private static final int ATTEMPTS = 6;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
 

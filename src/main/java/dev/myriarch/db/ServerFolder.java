@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
  * {@code password}, {@code server.log} and {@code lock}. Confined to one owner.
  */
 final class ServerFolder implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(ServerFolder.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.db");
     private static final String EPHEMERAL_PREFIX = "myriarch-postgres-";
     private static final Duration FORMER_SERVER_LIMIT = Duration.ofSeconds(10);
 

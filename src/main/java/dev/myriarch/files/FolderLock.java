@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * system releases the lock when the process ends, so a directory whose lock is free is abandoned.
  */
 public final class FolderLock implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(FolderLock.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.files");
     private static final String NAME = "lock";
 
     /**

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Accepts connections and starts a virtual thread for each. */
 final class Acceptor {
-    private static final System.Logger LOG = System.getLogger(Acceptor.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ServerSocketChannel listener;

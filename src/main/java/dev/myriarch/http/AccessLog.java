@@ -22,7 +22,7 @@ public final class AccessLog extends Filter {
      * @param quiet paths that are logged at level debug, such as those of probes
      */
     public AccessLog(ClientAddress clients, InstantSource clock, Predicate<String> quiet) {
-        this(System.getLogger(AccessLog.class.getName()), clients, clock, quiet);
+        this(System.getLogger("dev.myriarch.http.AccessLog"), clients, clock, quiet);
     }
 
     AccessLog(

@@ -18,7 +18,7 @@ import javax.net.ssl.X509TrustManager;
  * changed and is valid. Thread-safe.
  */
 public final class ClientAuthorities {
-    private static final System.Logger LOG = System.getLogger(ClientAuthorities.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final Path file;

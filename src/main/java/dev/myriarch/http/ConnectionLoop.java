@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Serves the requests of one connection, one after the other, on its virtual thread. */
 final class ConnectionLoop implements Runnable {
-    private static final System.Logger LOG = System.getLogger(ConnectionLoop.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
     private static final Duration LINGER = Duration.ofSeconds(3);
     private static final long LINGER_BYTES = 64L << 20;
 

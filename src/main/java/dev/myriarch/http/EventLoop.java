@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  * be done at once is done by virtual threads.
  */
 final class EventLoop {
-    private static final System.Logger LOG = System.getLogger(EventLoop.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Selector selector;

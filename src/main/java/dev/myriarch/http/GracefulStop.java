@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * their answer, upgraded ones told at the drain rate. What is left at the deadline is reset.
  */
 final class GracefulStop {
-    private static final System.Logger LOG = System.getLogger(GracefulStop.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
     private static final Duration LAST_CALL = Duration.ofSeconds(5);
     private static final Duration AFTER_ABORT = Duration.ofSeconds(1);
 

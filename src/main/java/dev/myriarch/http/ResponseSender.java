@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Writes an {@link ApiResponse} to its exchange, with the headers that every answer has. */
 final class ResponseSender {
-    private static final System.Logger LOG = System.getLogger(ResponseSender.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
     private static final String NOTHING_LOADS = "default-src 'none'; frame-ancestors 'none'";
 
     private ResponseSender() {}

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * answered by the route of GET. Immutable.
  */
 public final class Router implements HttpHandler {
-    private static final System.Logger LOG = System.getLogger(Router.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
     private static final String INTERNAL_DETAIL =
             "The server could not do this. Its log has the reason under the request id.";
 

@@ -220,7 +220,7 @@ public final class ThreadHttpServer extends HttpServer {
         }
         try {
             if (!accepts.join(LAST_ACCEPT)) {
-                System.getLogger(ThreadHttpServer.class.getName())
+                System.getLogger("dev.myriarch.http")
                         .log(System.Logger.Level.WARNING, "the server goes on accepting");
             }
         } catch (InterruptedException interrupted) {
@@ -233,7 +233,7 @@ public final class ThreadHttpServer extends HttpServer {
             try {
                 listener.close();
             } catch (IOException notClean) {
-                System.getLogger(ThreadHttpServer.class.getName())
+                System.getLogger("dev.myriarch.http")
                         .log(System.Logger.Level.WARNING, "closing the listener failed", notClean);
             }
         }

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLParameters;
  * then the old ones stay. Names that a client asks for (SNI) make no difference. Thread-safe.
  */
 public final class TlsIdentity {
-    private static final System.Logger LOG = System.getLogger(TlsIdentity.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final TlsSettings settings;

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
  * ends. Only one of the two runs it at a time.
  */
 final class UpgradedTurns implements LoopGuest {
-    private static final System.Logger LOG = System.getLogger(UpgradedTurns.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
 
     private final HttpConnection connection;
     private final ConnectionRegistry connections;

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
  * CPU per request, and a blocked write has no timeout at all.
  */
 final class Watchdog {
-    private static final System.Logger LOG = System.getLogger(Watchdog.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
 
     /** Many connections are looked at less often: deadlines are ten seconds and more. */
     private static final long NANOS_EACH = 100_000;

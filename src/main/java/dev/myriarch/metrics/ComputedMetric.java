@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 record ComputedMetric(
         MetricRegistry.Definition definition, Supplier<Map<List<String>, Double>> values)
         implements Metric {
-    private static final Logger LOG = System.getLogger(ComputedMetric.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.metrics");
 
     @Override
     public List<Sample> samples() {

@@ -17,7 +17,7 @@ final class Memories {
     /** A simulator that is killed forgets so much at most. */
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    private static final System.Logger LOG = System.getLogger(Memories.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.sim");
 
     private final StateFile file;
     private final List<PlayedHost> hosts;

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Thread-safe.
  */
 final class Notices {
-    private static final Logger LOG = System.getLogger(Notices.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.sim");
     private static final Duration QUIET = Duration.ofSeconds(30);
 
     private final InstantSource clock;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * effects without the lock. Thread-safe.
  */
 final class Player {
-    private static final System.Logger LOG = System.getLogger(Player.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.sim");
 
     private final SimulatedAgent agent;
     private final Stage stage;

@@ -24,7 +24,7 @@ import java.util.UUID;
  * file for all hosts. Hosts with the same configuration share it.
  */
 final class StateFile {
-    private static final System.Logger LOG = System.getLogger(StateFile.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.sim");
     private static final HexFormat HEX = HexFormat.of();
     private static final JsonLimits LIMITS = new JsonLimits(1 << 30, 10, Integer.MAX_VALUE, 20);
 

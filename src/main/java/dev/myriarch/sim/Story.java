@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Runs a scenario on a simulation and checks its expectations against the server's API. */
 public final class Story {
-    private static final Logger LOG = System.getLogger(Story.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.sim");
     private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(500);
 
     private final Scenario scenario;

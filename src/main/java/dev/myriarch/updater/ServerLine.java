@@ -155,7 +155,7 @@ final class ServerLine implements AutoCloseable {
                         ServerToAgent.parser().parseFrom(message, start, message.length - start));
             } catch (InvalidProtocolBufferException malformed) {
                 // The next one may be better; the server hears from us all the same.
-                System.getLogger(ServerLine.class.getName())
+                System.getLogger("dev.myriarch.updater")
                         .log(
                                 System.Logger.Level.WARNING,
                                 "the server sent something other than OpAMP");

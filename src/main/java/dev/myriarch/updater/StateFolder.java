@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /** Files of the agent in {@code stateDir}. Those of the installer are its own. */
 final class StateFolder {
-    private static final System.Logger LOG = System.getLogger(StateFolder.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.updater");
     private static final String AGENT = "agent.json";
     private static final String CONNECTION = "connection.json";
 

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 final class SendSide {
     static final String NOT_ACCEPTED = "the peer did not accept a message in time";
 
-    private static final System.Logger LOG = System.getLogger(SendSide.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.websocket");
 
     private enum State {
         OPEN,

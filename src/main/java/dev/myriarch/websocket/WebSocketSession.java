@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * QuickAnswers} sees what arrives first.
  */
 final class WebSocketSession implements WebSocket, Resting {
-    private static final System.Logger LOG = System.getLogger(WebSocketSession.class.getName());
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.websocket");
 
     /**
      * @param maskKeys gives a fresh key that nobody can foresee for each frame of a client, and

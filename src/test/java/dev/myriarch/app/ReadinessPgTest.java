@@ -55,7 +55,7 @@ class ReadinessPgTest {
 
     @Test
     void theLogTellsEachChangeOnce() {
-        try (LogCapture log = LogCapture.of(Readiness.class.getName())) {
+        try (LogCapture log = LogCapture.of("dev.myriarch.app")) {
             probe(true);
             probe(true);
             assertThat(log.lines()).isEmpty();

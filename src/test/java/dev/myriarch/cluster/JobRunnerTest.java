@@ -97,7 +97,7 @@ class JobRunnerTest {
     void sameFailureAgainIsOnlyCounted() {
         AtomicInteger count = new AtomicInteger();
         List<String> lines;
-        try (LogCapture log = LogCapture.of(JobLoop.class.getName())) {
+        try (LogCapture log = LogCapture.of("dev.myriarch.cluster")) {
             runner.start(
                     Job.everywhere(
                             "shaky",
@@ -271,7 +271,7 @@ class JobRunnerTest {
                             Deaf.await(release);
                         }));
         entered.await();
-        try (LogCapture log = LogCapture.of(JobLoop.class.getName())) {
+        try (LogCapture log = LogCapture.of("dev.myriarch.cluster")) {
             runner.close();
             assertThat(log.lines()).anyMatch(line -> line.contains("job deaf does not end"));
         } finally {

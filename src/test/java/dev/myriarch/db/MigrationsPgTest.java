@@ -72,7 +72,7 @@ class MigrationsPgTest {
                         return entry.getMessage() + " " + LogContext.current();
                     }
                 };
-        try (LogCapture log = LogCapture.of(Migrations.class.getName(), fields)) {
+        try (LogCapture log = LogCapture.of("dev.myriarch.db", fields)) {
             int level = embedded.prepare(true).version();
             assertThat(log.lines())
                     .endsWith(

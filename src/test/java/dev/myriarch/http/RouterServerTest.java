@@ -256,7 +256,7 @@ class RouterServerTest {
                     @Override
                     public void close() {}
                 };
-        Logger logger = Logger.getLogger(Router.class.getName());
+        Logger logger = Logger.getLogger("dev.myriarch.http");
         logger.addHandler(handler);
         try {
             RawClient.Answer busy = send("GET", "/api/v1/fails/busy");

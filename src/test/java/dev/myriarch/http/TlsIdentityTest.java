@@ -197,7 +197,7 @@ class TlsIdentityTest {
 
     /** Takes what the class under test logs. */
     private static final class Captured extends Handler implements AutoCloseable {
-        private final Logger logger = Logger.getLogger(TlsIdentity.class.getName());
+        private final Logger logger = Logger.getLogger("dev.myriarch.http");
         private final List<String> lines;
 
         Captured(List<String> lines) {

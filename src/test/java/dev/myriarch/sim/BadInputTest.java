@@ -68,7 +68,7 @@ class BadInputTest {
 
     @Test
     void whatHappensToEveryAgentIsToldOnce() {
-        try (LogCapture log = LogCapture.of(Notices.class.getName())) {
+        try (LogCapture log = LogCapture.of("dev.myriarch.sim")) {
             Notices notices = new Notices(InstantSource.system(), _ -> {});
             notices.answered();
             for (int agent = 0; agent < 30_000; agent++) {

@@ -28,7 +28,7 @@ class RestingRandomTest {
         0x92, 0x83, 0x09
     };
 
-    private final Logger log = Logger.getLogger(WebSocketSession.class.getName());
+    private final Logger log = Logger.getLogger("dev.myriarch.websocket");
 
     /** Handlers that fail as they are asked to are not worth thousands of lines. */
     @BeforeEach

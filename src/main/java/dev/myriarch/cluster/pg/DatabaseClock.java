@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * clocks, which may differ or jump, do not matter. Thread-safe.
  */
 public final class DatabaseClock implements InstantSource {
-    private static final Logger LOG = System.getLogger(DatabaseClock.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.cluster");
 
     /** An answer that took longer says too little about the moment it was made. */
     private static final long SLOWEST_NANOS = TimeUnit.SECONDS.toNanos(2);

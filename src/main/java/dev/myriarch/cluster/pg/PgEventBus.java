@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 public final class PgEventBus implements EventBus, AutoCloseable {
     static final String CHANNEL = "myriarch_events";
 
-    private static final Logger LOG = System.getLogger(PgEventBus.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.cluster");
     private static final Duration SLICE = Duration.ofMillis(200);
     private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
     private static final int MOST_AGENTS = 100_000;

@@ -21,7 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * only then the lock, which the server itself frees later than {@link LeaderBudget#lease()}.
  */
 public final class PgLeaderLock implements Leadership, AutoCloseable {
-    private static final Logger LOG = System.getLogger(PgLeaderLock.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.cluster");
 
     /** How long a stop may go unnoticed. */
     private static final Duration SLICE = Duration.ofMillis(200);

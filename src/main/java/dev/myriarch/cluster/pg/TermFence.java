@@ -20,7 +20,7 @@ import java.util.function.LongPredicate;
  * leader takes the lock for itself while it raises the number. Thread-safe.
  */
 final class TermFence {
-    private static final Logger LOG = System.getLogger(TermFence.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.cluster");
 
     /** First half of the lock; the second is folded from the key of the leader lock. */
     private static final int LOCK_CLASS = 7_012_025;

@@ -18,7 +18,7 @@ import org.eclipse.jgit.lib.StoredConfig;
  * own; the next one deletes that of a process which was killed. Confined to the thread that syncs.
  */
 final class GitClone implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(GitClone.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.gitops");
     private static final String PREFIX = "myriarch-git-";
 
     /** Each fetch leaves a pack behind, and each has to be searched. */

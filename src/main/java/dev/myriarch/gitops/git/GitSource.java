@@ -28,7 +28,7 @@ import org.eclipse.jgit.transport.URIish;
  * read from the object store. Confined to the thread that syncs, but {@link #close}.
  */
 public final class GitSource implements RepositorySource, AutoCloseable {
-    private static final Logger LOG = System.getLogger(GitSource.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.gitops");
 
     /** The branch of the clone that holds the last fetched commit. */
     private static final String FETCHED = Constants.R_HEADS + "fetched";

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * for all replicas, so that two leaders in a row do not say the same. Thread-safe.
  */
 public final class Notifier implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Notifier.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.notify");
     private static final int ATTEMPTS = 3;
 
     /** A replica that ends while it sends is followed by another one after this time. */

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** Installs on this host; what it does in which order says {@link Course}. */
 public final class HostInstaller implements Installer {
-    private static final Logger LOG = System.getLogger(HostInstaller.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.updater");
 
     private final Host host;
     private final Report report;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class Report {
     static final String FILE = "attempts.json";
-    private static final Logger LOG = System.getLogger(Report.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.updater");
 
     private final Disk disk;
     private final Path file;

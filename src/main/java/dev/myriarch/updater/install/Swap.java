@@ -14,7 +14,7 @@ import java.util.Optional;
  * thread and one attempt.
  */
 final class Swap {
-    private static final Logger LOG = System.getLogger(Swap.class.getName());
+    private static final Logger LOG = System.getLogger("dev.myriarch.updater");
     private static final String CANCELLED = "the update was cancelled";
 
     private final Host host;
