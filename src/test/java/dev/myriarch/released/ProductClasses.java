@@ -53,7 +53,10 @@ record ProductClasses(List<String> names) {
         return !matches(simpleName).isEmpty();
     }
 
-    /** The class of this simple name, in whichever package the build has it. */
+    /**
+     * The class of this simple name, in whichever package the build has it. A renamed class is
+     * given as {@code Current|Released}.
+     */
     Class<?> type(String simpleName) {
         List<String> matches = matches(simpleName);
         if (matches.size() != 1) {
@@ -69,7 +72,9 @@ record ProductClasses(List<String> names) {
     }
 
     private List<String> matches(String simpleName) {
-        return names.stream().filter(name -> name.endsWith("." + simpleName)).toList();
+        return Arrays.stream(simpleName.split("[|]"))
+                .flatMap(each -> names.stream().filter(name -> name.endsWith("." + each)))
+                .toList();
     }
 
     /** A static field. */

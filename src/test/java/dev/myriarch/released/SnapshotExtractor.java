@@ -74,13 +74,13 @@ final class SnapshotExtractor {
             commands.addExitCode(
                     "command myriarchd", product.constant("FatalErrorHandler", "EXIT_CODE"));
         }
-        Object surroundings = product.callStatic("Surroundings", "ofProcess");
+        Object surroundings = product.callStatic("CliContext|Surroundings", "ofProcess");
         commands.extract((CommandLine) product.callStatic("Myrctl", "whole", surroundings));
         for (String program : List.of("MyriarchUpdater", "MyriarchSim")) {
             if (product.has(program)) {
                 Object ending =
                         ProductClasses.create(
-                                product.type("base.Ending"),
+                                product.type("GracefulShutdown|base.Ending"),
                                 List.of(Duration.class),
                                 Duration.ZERO);
                 commands.extract((CommandLine) product.callStatic(program, "commandLine", ending));
@@ -115,9 +115,7 @@ final class SnapshotExtractor {
 
     /** A renamed setting has the type of its replacement. */
     private void addDeprecatedSettings() {
-        Object environment =
-                ProductClasses.create(
-                        product.type("config.Environment"), List.of(Map.class), Map.of());
+        Object environment = product.callStatic("ServerEnvironment", "of", Map.of());
         for (Object alias : list(product.constant("SettingAlias", "ALL"))) {
             Object name = call(alias, "name");
             String type = CONVERTED_TYPES.get(call(alias, "form").toString());
@@ -158,7 +156,7 @@ final class SnapshotExtractor {
     private void addMetrics(Path directory, String dsn) throws Exception {
         Files.createDirectories(directory.resolve("repository"));
         Path file = ServerFiles.write(directory, directory + "/", dsn, snapshot);
-        Object production = product.constant("config.Mode", "PRODUCTION");
+        Object production = product.constant("app.serverconfig.Mode|config.Mode", "PRODUCTION");
         Object config = product.callStatic("ConfigFiles", "load", production, Optional.of(file));
         try (AutoCloseable server =
                 (AutoCloseable)
