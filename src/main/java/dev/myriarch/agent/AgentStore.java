@@ -47,7 +47,7 @@ public interface AgentStore {
      *
      * @param limit how many at most
      */
-    AgentMap map(AgentQuery query, int limit);
+    AgentHeatmap map(AgentQuery query, int limit);
 
     /** The standing of each of these agents; deleted agents are left out. */
     Map<AgentId, AgentStanding> standings(Collection<AgentId> ids);

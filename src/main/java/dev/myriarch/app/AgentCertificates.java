@@ -2,7 +2,7 @@ package dev.myriarch.app;
 
 import dev.myriarch.auth.AgentCredentials;
 import dev.myriarch.http.ClientAddress;
-import dev.myriarch.http.ClientAuthorities;
+import dev.myriarch.http.ClientCaVerifier;
 import dev.myriarch.http.ClientCertificate;
 import dev.myriarch.http.ClientCertificates;
 import dev.myriarch.http.TlsFileException;
@@ -31,9 +31,9 @@ record AgentCertificates(ClientCertificates known) {
     }
 
     /** The CAs that are trusted for client certificates that proxies forward. */
-    private static ClientAuthorities authorities(Path file, InstantSource clock) {
+    private static ClientCaVerifier authorities(Path file, InstantSource clock) {
         try {
-            return ClientAuthorities.load(file, clock);
+            return ClientCaVerifier.load(file, clock);
         } catch (TlsFileException e) {
             throw StartupException.invalidTls(e);
         }

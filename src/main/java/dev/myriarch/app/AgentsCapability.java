@@ -15,7 +15,7 @@ import dev.myriarch.gen.AgentFacetsDto;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.gen.SharedTroubleDto;
 import dev.myriarch.http.ApiHandler;
-import dev.myriarch.preview.RenderingTurns;
+import dev.myriarch.preview.RenderLimiter;
 import dev.myriarch.redaction.SecretRedactor;
 import dev.myriarch.release.pg.ReleaseStorePg;
 import dev.myriarch.system.ReadOnly;
@@ -71,8 +71,8 @@ final class AgentsCapability implements Capability {
     }
 
     private static ExplanationHandlers.Explainer explainer(
-            AssignmentService assignment, RenderingTurns turns) {
-        return (agent, path) -> turns.take(isOver -> assignment.explain(agent, path, isOver));
+            AssignmentService assignment, RenderLimiter limiter) {
+        return (agent, path) -> limiter.take(isOver -> assignment.explain(agent, path, isOver));
     }
 
     private static AgentHandlers.ActionStores actionStores(Database transaction) {

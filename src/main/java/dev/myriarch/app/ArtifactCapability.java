@@ -21,12 +21,12 @@ import dev.myriarch.cluster.Job;
 import dev.myriarch.cluster.JobRunner;
 import dev.myriarch.config.ArtifactsConfig;
 import dev.myriarch.config.InstallConfig;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiHandler;
-import dev.myriarch.http.SharedRate;
+import dev.myriarch.http.BandwidthLimiter;
 import dev.myriarch.metrics.Counter;
-import dev.myriarch.sigstore.FollowedRoot;
+import dev.myriarch.sigstore.RefreshingTrustedRoot;
 import dev.myriarch.sigstore.TrustedRoot;
 import dev.myriarch.version.pg.MemberVersionsPg;
 import java.io.IOException;
@@ -47,7 +47,7 @@ final class ArtifactCapability implements Capability {
 
     private final ArtifactsConfig settings;
     private final Core core;
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final ArtifactStorePg store;
     private final TrustedRoot trustedRoot;
     private final ArtifactCache cache;
@@ -58,15 +58,15 @@ final class ArtifactCapability implements Capability {
     private final RelayHandlers relays;
     private final RelayGauges relayGauges;
 
-    ArtifactCapability(ServerSettings settings, Core core, Components components) {
+    ArtifactCapability(ServerSettings settings, Core core, Lifecycle lifecycle) {
         this.settings = settings.artifacts();
         this.core = core;
-        this.components = components;
+        this.lifecycle = lifecycle;
         this.store = new ArtifactStorePg(core.database());
-        CacheFolder folder =
-                components.add("files of artifacts", ArtifactSource.folder(this.settings));
+        CacheDirectory directory =
+                lifecycle.add("files of artifacts", ArtifactSource.folder(this.settings));
         this.trustedRoot =
-                ArtifactSource.trustedRoot(this.settings, folder, core.outbound(), core.clock());
+                ArtifactSource.trustedRoot(this.settings, directory, core.outbound(), core.clock());
         Counter results =
                 core.metrics()
                         .counter(
@@ -76,15 +76,15 @@ final class ArtifactCapability implements Capability {
                                 "result");
         List.of("ready", "refused", "failed").forEach(results::begin);
         this.cache =
-                components.add(
+                lifecycle.add(
                         "downloads of artifacts",
                         new ArtifactCache(
                                 store,
                                 new Fetcher(
                                         ArtifactSource.of(this.settings, core.outbound()),
-                                        folder,
+                                        directory,
                                         ArtifactSource.checks(this.settings.verify(), trustedRoot)),
-                                folder,
+                                directory,
                                 this.settings.cache().maxConcurrentDownloads(),
                                 core.clock(),
                                 results::increment));
@@ -114,7 +114,7 @@ final class ArtifactCapability implements Capability {
                         Optional.of(grants).filter(_ -> install.enabled()),
                         store,
                         cache,
-                        new SharedRate(this.settings.agents().maxBytesPerSecond()),
+                        new BandwidthLimiter(this.settings.agents().maxBytesPerSecond()),
                         core.clock());
         RelayStorePg relayStore = new RelayStorePg(core.database());
         this.relays = new RelayHandlers(relayStore, store, SiteRelays.rule(this.settings.relays()));
@@ -153,7 +153,7 @@ final class ArtifactCapability implements Capability {
         all.putAll(relays.handlers());
         all.putAll(
                 new TufMirrorHandler(path ->
-                        trustedRoot instanceof FollowedRoot followed
+                        trustedRoot instanceof RefreshingTrustedRoot followed
                                 ? followed.mirrored(path)
                                 : Optional.empty())
                         .handlers());
@@ -171,7 +171,7 @@ final class ArtifactCapability implements Capability {
         jobs.start(Job.everywhere("artifact-eviction", INTERVAL, this::evict));
         jobs.start(Job.everywhere("tuf-mirror", TUF_MIRROR, this::refreshTufMirror));
         jobs.start(Job.onLeader("relay-gauges", GAUGES, relayGauges::refresh));
-        components.add(
+        lifecycle.add(
                 "wanted artifacts",
                 core.bus()
                         .subscribe(
@@ -187,7 +187,7 @@ final class ArtifactCapability implements Capability {
 
     /** A server that has no signed artifact for hosts does not call Sigstore. */
     private void refreshTufMirror() {
-        if (trustedRoot instanceof FollowedRoot followed
+        if (trustedRoot instanceof RefreshingTrustedRoot followed
                 && settings.verify().requireSignature()
                 && store.list().stream()
                         .anyMatch(each -> each.state() instanceof Artifact.State.Ready)) {

@@ -1,17 +1,17 @@
 package dev.myriarch.app;
 
 import dev.myriarch.artifact.io.Fetcher;
-import dev.myriarch.artifact.io.ReleaseSource;
+import dev.myriarch.artifact.io.ReleaseDownloadSite;
 import dev.myriarch.config.ArtifactsConfig;
 import dev.myriarch.config.ConfigException;
 import dev.myriarch.config.Problem;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.outbound.HttpOptions;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
-import dev.myriarch.sigstore.FollowedRoot;
+import dev.myriarch.sigstore.RefreshingTrustedRoot;
 import dev.myriarch.sigstore.TrustedRoot;
 import dev.myriarch.sigstore.TufRepository;
 import java.io.IOException;
@@ -39,18 +39,18 @@ final class ArtifactSource {
     /**
      * @throws ConfigException when the folder cannot be used
      */
-    static CacheFolder folder(ArtifactsConfig settings) {
+    static CacheDirectory folder(ArtifactsConfig settings) {
         return folder(settings, settings.dir());
     }
 
     /** The folder for installers, which the eviction of artifacts leaves alone. */
-    static CacheFolder installers(ArtifactsConfig settings) {
+    static CacheDirectory installers(ArtifactsConfig settings) {
         return folder(settings, settings.dir().map(dir -> dir.resolve("install")));
     }
 
-    private static CacheFolder folder(ArtifactsConfig settings, Optional<Path> folder) {
+    private static CacheDirectory folder(ArtifactsConfig settings, Optional<Path> folder) {
         try {
-            return CacheFolder.open(folder);
+            return CacheDirectory.open(folder);
         } catch (IOException e) {
             throw wrong(
                     "artifacts.dir",
@@ -62,11 +62,11 @@ final class ArtifactSource {
         }
     }
 
-    static ReleaseSource of(ArtifactsConfig settings, Outbound outbound) {
+    static ReleaseDownloadSite of(ArtifactsConfig settings, Outbound outbound) {
         ArtifactsConfig.Source source = settings.source();
-        return new ReleaseSource(
+        return new ReleaseDownloadSite(
                 caller(source, source.baseUrl(), outbound),
-                new ReleaseSource.Settings(
+                new ReleaseDownloadSite.Settings(
                         source.baseUrl(),
                         BootstrapSecrets.sourceAuthorization(source.auth()),
                         settings.cache().idleTimeout(),
@@ -74,10 +74,11 @@ final class ArtifactSource {
     }
 
     /** Where the installers are; everybody can read them, so it gets no credential. */
-    static ReleaseSource installers(ArtifactsConfig settings, String baseUrl, Outbound outbound) {
-        return new ReleaseSource(
+    static ReleaseDownloadSite installers(
+            ArtifactsConfig settings, String baseUrl, Outbound outbound) {
+        return new ReleaseDownloadSite(
                 caller(settings.source(), baseUrl, outbound),
-                new ReleaseSource.Settings(
+                new ReleaseDownloadSite.Settings(
                         baseUrl, Optional::empty, INSTALLER_SILENCE, INSTALLER_BYTES));
     }
 
@@ -132,20 +133,23 @@ final class ArtifactSource {
      * @throws ConfigException when the file is no trusted root
      */
     static TrustedRoot trustedRoot(
-            ArtifactsConfig settings, CacheFolder folder, Outbound outbound, InstantSource clock) {
+            ArtifactsConfig settings,
+            CacheDirectory directory,
+            Outbound outbound,
+            InstantSource clock) {
         Optional<Path> file = settings.verify().trustedRootFile();
         if (file.isEmpty()) {
             String mirror = settings.verify().tufRepositoryUrl();
             URI url = mirror.isEmpty() ? TufRepository.PUBLIC : URI.create(mirror);
-            return new FollowedRoot(
+            return new RefreshingTrustedRoot(
                     new TufRepository(
                             url,
                             settings.verify().tufRootFile(),
                             caller(settings.source(), url.toString(), outbound),
-                            folder.beside("tuf")),
+                            directory.beside("tuf")),
                     mirror.isEmpty()
-                            ? FollowedRoot.Fallback.BUILT_IN_UNTIL_FIRST_RESPONSE
-                            : FollowedRoot.Fallback.NONE,
+                            ? RefreshingTrustedRoot.Fallback.BUILT_IN_UNTIL_FIRST_RESPONSE
+                            : RefreshingTrustedRoot.Fallback.NONE,
                     clock);
         }
         try {

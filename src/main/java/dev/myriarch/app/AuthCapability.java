@@ -7,14 +7,14 @@ import dev.myriarch.auth.ApiTokenAdministration;
 import dev.myriarch.auth.AuthServices;
 import dev.myriarch.auth.EnrollmentAuthenticator;
 import dev.myriarch.auth.OidcLogin;
-import dev.myriarch.auth.People;
 import dev.myriarch.auth.TokenIssuer;
+import dev.myriarch.auth.UserAdministration;
 import dev.myriarch.auth.api.ApiTokenHandlers;
 import dev.myriarch.auth.api.AuthFilter;
 import dev.myriarch.auth.api.AuthHandlers;
 import dev.myriarch.auth.api.LoginHandlers;
 import dev.myriarch.auth.api.OidcHandlers;
-import dev.myriarch.auth.api.PeopleHandlers;
+import dev.myriarch.auth.api.UserHandlers;
 import dev.myriarch.auth.oidc.OidcClient;
 import dev.myriarch.auth.oidc.OidcException;
 import dev.myriarch.auth.oidc.Provider;
@@ -56,7 +56,7 @@ final class AuthCapability implements Capability {
     private final AuthFilter filter;
     private final AgentAuthenticator agents;
 
-    AuthCapability(ServerSettings settings, Core core, Components components) {
+    AuthCapability(ServerSettings settings, Core core, Lifecycle lifecycle) {
         failures = new FailureLog(LOG, core.clock());
         EnrollmentAuthenticator enrollment =
                 new EnrollmentAuthenticator(
@@ -66,10 +66,10 @@ final class AuthCapability implements Capability {
                         failure ->
                                 failures.warn("enrollment tokens", "they cannot be read", failure));
         agents = CountedAuthenticator.of(enrollment, core.metrics());
-        Transactions<People.Stores> people =
+        Transactions<UserAdministration.Stores> people =
                 core.database()
                         .transactions(transaction ->
-                                new People.Stores(
+                                new UserAdministration.Stores(
                                         new UserStorePg(transaction),
                                         new SessionStorePg(transaction),
                                         new AuditLogPg(transaction)));
@@ -80,7 +80,7 @@ final class AuthCapability implements Capability {
                         new ApiTokenStorePg(core.database()),
                         new KeyValueStorePg(core.database(), core.clock()));
         services =
-                components.add(
+                lifecycle.add(
                         "credentials",
                         new AuthServices(
                                 settings.auth(),
@@ -89,7 +89,7 @@ final class AuthCapability implements Capability {
                                 core.bus(),
                                 core.clock(),
                                 new SecureRandom()));
-        components.add("token usage", services::flushUsage);
+        lifecycle.add("token usage", services::flushUsage);
         singleSignOn = settings.singleSignOn().map(each -> login(each, core, stores));
         Counter refused =
                 core.metrics()
@@ -121,7 +121,7 @@ final class AuthCapability implements Capability {
                                                 () -> random.generateSeed(COOKIE_KEY_BYTES)));
         Provider provider =
                 new Provider(
-                        new ProviderCalls(
+                        new OutboundProviderHttp(
                                 core.outbound().http(HttpOptions.trusting(settings.caFile()))),
                         settings.issuer(),
                         core.clock());
@@ -147,7 +147,7 @@ final class AuthCapability implements Capability {
     }
 
     private void addHandlers(
-            ServerSettings settings, Core core, Transactions<People.Stores> stores) {
+            ServerSettings settings, Core core, Transactions<UserAdministration.Stores> stores) {
         Optional<OidcLogin> oidc = singleSignOn.map(Login::login);
         AuditLog audit = CountedLogins.of(new AuditLogPg(core.database()), core.metrics());
         URI url = settings.web().publicUrl();
@@ -157,14 +157,14 @@ final class AuthCapability implements Capability {
         boolean secure = settings.auth().cookieSecure();
         handlers.putAll(
                 new AuthHandlers(services, oidc, site, core.bus(), audit, core.clock()).handlers());
-        People people =
-                new People(
+        UserAdministration administration =
+                new UserAdministration(
                         stores,
                         identity -> services.canSignIn(identity, oidc),
                         settings.auth().sessionIdleTimeout(),
                         core.bus()::publish,
                         core.clock());
-        handlers.putAll(new PeopleHandlers(people).handlers());
+        handlers.putAll(new UserHandlers(administration).handlers());
         handlers.putAll(new ApiTokenHandlers(apiTokens(settings, core)).handlers());
         handlers.putAll(
                 new LoginHandlers(services, core.bus(), audit, core.clock(), secure).handlers());

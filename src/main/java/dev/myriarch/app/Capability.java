@@ -10,7 +10,7 @@ import java.util.Map;
  * metrics. {@link Server} lists them.
  *
  * <p>The constructor makes the stores on the database of {@link Core}, registers the metrics, takes
- * its section of {@link ServerSettings}, and gives {@link Components} what has to be stopped.
+ * its section of {@link ServerSettings}, and gives {@link Lifecycle} what has to be stopped.
  */
 interface Capability {
     /** Answers of the API. */

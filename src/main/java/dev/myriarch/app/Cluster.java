@@ -25,13 +25,13 @@ import java.util.function.BooleanSupplier;
 record Cluster(
         EventBus bus, Leadership leadership, BooleanSupplier connected, Runnable adjustClock) {
     /** The only replica. */
-    static Cluster ofOne(MetricRegistry metrics, Components components) {
+    static Cluster ofOne(MetricRegistry metrics, Lifecycle lifecycle) {
         Counter dropped =
                 metrics.counter(
                         "myriarch_eventbus_dropped_total",
                         "Events dropped because a subscriber's buffer was full.",
                         "subscriber");
-        LocalEventBus bus = components.add("event bus", new LocalEventBus(dropped::increment));
+        LocalEventBus bus = lifecycle.add("event bus", new LocalEventBus(dropped::increment));
         return new Cluster(bus, new AlwaysLeader(), () -> true, () -> {});
     }
 
@@ -43,11 +43,11 @@ record Cluster(
             ReplicaId replica,
             PooledDatabase database,
             MetricRegistry metrics,
-            Components components,
+            Lifecycle lifecycle,
             DatabaseClock clock) {
         LeaderBudget budget = new LeaderBudget(settings.leaderSessionTimeout());
         PgEventBus bus =
-                components.add(
+                lifecycle.add(
                         "event bus",
                         new PgEventBus(
                                 replica,
@@ -59,7 +59,7 @@ record Cluster(
         database.onReturn(bus::retryNow);
         bus.start();
         PgLeaderLock lock =
-                components.add(
+                lifecycle.add(
                         "leader election",
                         new PgLeaderLock(
                                 sessions(database, budget, "leader " + replica),

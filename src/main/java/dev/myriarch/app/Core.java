@@ -10,7 +10,7 @@ import dev.myriarch.base.Tracer;
 import dev.myriarch.base.Transactions;
 import dev.myriarch.cluster.EventBus;
 import dev.myriarch.cluster.Leadership;
-import dev.myriarch.db.GroupedDatabase;
+import dev.myriarch.db.GroupCommitDatabase;
 import dev.myriarch.db.PooledDatabase;
 import dev.myriarch.gitops.ActiveSnapshot;
 import dev.myriarch.gitops.GitopsSyncer;
@@ -19,7 +19,7 @@ import dev.myriarch.http.HttpMetrics;
 import dev.myriarch.metrics.JvmMetrics;
 import dev.myriarch.metrics.MetricRegistry;
 import dev.myriarch.outbound.Outbound;
-import dev.myriarch.preview.RenderingTurns;
+import dev.myriarch.preview.RenderLimiter;
 import dev.myriarch.system.pg.KeyValueStorePg;
 import dev.myriarch.version.SelectionKeeper;
 import dev.myriarch.version.VersionTargets;
@@ -61,7 +61,7 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
             AssignmentService assignment,
             Baselines baselines,
             GitopsSyncer syncer,
-            RenderingTurns renderings) {}
+            RenderLimiter renderings) {}
 
     /** The collector versions that fleets are to have. */
     record Versions(
@@ -69,14 +69,11 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
             SelectionKeeper selections,
             Transactions<SelectionKeeper.Stores> transactions) {}
 
-    /** Makes the parts; {@code components} takes what has to be stopped. */
+    /** Makes the parts; {@code lifecycle} takes what has to be stopped. */
     static Core create(
-            ServerSettings settings,
-            Ground ground,
-            RepositorySource source,
-            Components components) {
+            ServerSettings settings, Ground ground, RepositorySource source, Lifecycle lifecycle) {
         LogSetup.name(settings.replica());
-        Tracer tracer = Telemetry.start(settings, ground, components);
+        Tracer tracer = Telemetry.start(settings, ground, lifecycle);
         InstantSource clock = ground.clock();
         EventBus bus = ground.cluster().bus();
         ground.database().register(ground.metrics());
@@ -87,15 +84,15 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
                         "myriarch_leader",
                         "1 if this replica is the leader, otherwise 0.",
                         () -> leadership.isLeader() ? 1 : 0);
-        GroupedDatabase grouped = new GroupedDatabase(ground.database());
+        GroupCommitDatabase grouped = new GroupCommitDatabase(ground.database());
         Stores stores = Stores.of(ground.database(), grouped, settings.timings().replicaTimeout());
         register(ground.metrics(), grouped, stores.inventory().agents());
         ActiveSnapshot snapshot = new ActiveSnapshot(stores.repository().gitops());
-        components.add("snapshot", snapshot.follow(bus));
+        lifecycle.add("snapshot", snapshot.follow(bus));
         Versions versions = versions(ground, stores, snapshot);
-        components.add("version targets", versions.targets().follow(bus));
+        lifecycle.add("version targets", versions.targets().follow(bus));
         Baselines baselines = new Baselines(new BaselineStorePg(ground.database()), clock);
-        components.add("baselines", baselines.follow(bus));
+        lifecycle.add("baselines", baselines.follow(bus));
         AssignmentService assignment =
                 new AssignmentService(
                         snapshot,
@@ -128,7 +125,7 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
                 ground,
                 stores,
                 new Repository(
-                        source, snapshot, assignment, baselines, syncer, new RenderingTurns(clock)),
+                        source, snapshot, assignment, baselines, syncer, new RenderLimiter(clock)),
                 versions,
                 tracer);
     }
@@ -149,7 +146,7 @@ record Core(Ground ground, Stores stores, Repository repository, Versions versio
     }
 
     private static void register(
-            MetricRegistry metrics, GroupedDatabase grouped, AgentStorePg agents) {
+            MetricRegistry metrics, GroupCommitDatabase grouped, AgentStorePg agents) {
         metrics.gauge(
                 "myriarch_db_writes_waiting",
                 "Agent writes waiting to be batched.",

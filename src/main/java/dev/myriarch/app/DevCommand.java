@@ -121,7 +121,7 @@ final class DevCommand implements Callable<Integer> {
                         defaultGitops);
         LogSetup.apply(options.config().telemetry());
         ConfigFiles.logDeprecations(Optional.ofNullable(config));
-        return StopSignal.run(
+        return ServerRunner.run(
                 options.config().server().shutdownTimeout(),
                 fail -> {
                     Runnable databaseEnded =
@@ -164,7 +164,7 @@ final class DevCommand implements Callable<Integer> {
         if (agents > 0) {
             out.println("agents: %d simulated; --agents 0 turns them off".formatted(agents));
         }
-        out.println("ready in " + StopSignal.millisSinceStart() + " ms");
+        out.println("ready in " + ServerRunner.millisSinceStart() + " ms");
         out.flush();
     }
 }

@@ -3,9 +3,9 @@ package dev.myriarch.app;
 import dev.myriarch.cluster.JobRunner;
 import dev.myriarch.rollout.pg.RolloutStorePg;
 import dev.myriarch.sim.Scenario;
+import dev.myriarch.sim.ScenarioRunner;
 import dev.myriarch.sim.SimOptions;
 import dev.myriarch.sim.Simulation;
-import dev.myriarch.sim.Story;
 import dev.myriarch.sim.Target;
 import java.net.URI;
 import java.util.List;
@@ -53,11 +53,13 @@ final class DevFleet implements AutoCloseable {
 
     private static Thread play(
             Scenario scenario, Simulation simulation, Target target, DevCredentials credentials) {
-        Story story = new Story(scenario, simulation, target, Optional.of(credentials.apiToken()));
+        ScenarioRunner runner =
+                new ScenarioRunner(
+                        scenario, simulation, target, Optional.of(credentials.apiToken()));
         return Thread.startVirtualThread(() -> {
             try {
                 // The log says already what was expected and did not happen.
-                List<String> _ = story.run();
+                List<String> _ = runner.run();
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

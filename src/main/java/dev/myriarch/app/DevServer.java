@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 
 /** A server with a database of its own, as {@code myriarchd dev} runs it. */
 final class DevServer implements AutoCloseable {
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final URI url;
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
@@ -51,11 +51,11 @@ final class DevServer implements AutoCloseable {
     private final Optional<String> metricsAddress;
 
     private DevServer(
-            Components components,
+            Lifecycle lifecycle,
             URI url,
             DevCredentials credentials,
             Optional<String> metricsAddress) {
-        this.components = components;
+        this.lifecycle = lifecycle;
         this.url = url;
         this.credentials = credentials;
         this.metricsAddress = metricsAddress;
@@ -68,43 +68,40 @@ final class DevServer implements AutoCloseable {
      * @throws StartupException when something cannot start; nothing is left running then
      */
     static DevServer start(DevOptions options, InstantSource clock, Runnable databaseEnded) {
-        Components components = new Components();
+        Lifecycle lifecycle = new Lifecycle();
         boolean started = false;
         try {
-            DevServer server = start(options, components, clock, databaseEnded);
+            DevServer server = start(options, lifecycle, clock, databaseEnded);
             started = true;
             return server;
         } finally {
             if (!started) {
-                components.close();
+                lifecycle.close();
             }
         }
     }
 
     /** The listener is bound first: a port in use should show before a database is started. */
     private static DevServer start(
-            DevOptions options,
-            Components components,
-            InstantSource clock,
-            Runnable databaseEnded) {
+            DevOptions options, Lifecycle lifecycle, InstantSource clock, Runnable databaseEnded) {
         SettingsResolver resolver = new SettingsResolver(options.config());
         Optional<TlsIdentity> tls = Listeners.identity(resolver, clock);
         ThreadHttpServer listener = Listeners.bind(options.listen(), resolver, tls, "--listen");
-        components.add("bound listener", () -> listener.stop(0));
+        lifecycle.add("bound listener", () -> listener.stop(0));
         MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
         HttpMetrics requests = new HttpMetrics(metrics);
         Optional<ThreadHttpServer> metricsListener =
-                Listeners.bindMetrics(options.config(), resolver, components);
+                Listeners.bindMetrics(options.config(), resolver, lifecycle);
         DevCredentials generated = DevCredentials.in(options.state());
         DevCredentials credentials = credentials(generated, options.config(), resolver);
         PooledDatabase database =
-                database(options, resolver.pool("dev"), components, clock, databaseEnded);
+                database(options, resolver.pool("dev"), lifecycle, clock, databaseEnded);
         URI url = url(tls.isPresent() ? "https" : "http", listener.getAddress());
         ServerSettings settings =
                 resolver.resolve(
                         url, generated.password(), Optional.of(names(options.config(), url)));
         Outbound outbound = new Outbound(settings.outbound());
-        RepositorySource repository = repository(options, resolver, outbound, clock, components);
+        RepositorySource repository = repository(options, resolver, outbound, clock, lifecycle);
         Core core =
                 Core.create(
                         settings,
@@ -113,18 +110,18 @@ final class DevServer implements AutoCloseable {
                                 metrics,
                                 requests,
                                 database,
-                                Cluster.ofOne(metrics, components),
+                                Cluster.ofOne(metrics, lifecycle),
                                 outbound),
                         repository,
-                        components);
+                        lifecycle);
         ensureTokens(core, credentials, enrollmentTokens(options.config()));
         core.repository().snapshot().reload();
         // A Git server may be away, so the first look at it is the one of the job.
         options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
-        new Server(settings, core, components).start(listener, metricsListener, tls);
+        new Server(settings, core, lifecycle).start(listener, metricsListener, tls);
         DevFleet.start(options, url, credentials, core)
-                .ifPresent(fleet -> components.add("simulated agents", fleet));
-        return new DevServer(components, url, credentials, metricsListener.map(Listeners::text));
+                .ifPresent(fleet -> lifecycle.add("simulated agents", fleet));
+        return new DevServer(lifecycle, url, credentials, metricsListener.map(Listeners::text));
     }
 
     private static RepositorySource repository(
@@ -132,13 +129,13 @@ final class DevServer implements AutoCloseable {
             SettingsResolver resolver,
             Outbound outbound,
             InstantSource clock,
-            Components components) {
+            Lifecycle lifecycle) {
         RepositoryLimits limits = resolver.repositoryLimits();
         return options.gitops()
                 .<RepositorySource>map(folder -> new DirectorySource(folder, limits, clock))
                 .orElseGet(() ->
                         RepositorySources.of(
-                                options.config().gitops(), limits, outbound, clock, components));
+                                options.config().gitops(), limits, outbound, clock, lifecycle));
     }
 
     /** Configured credentials win over generated credentials. */
@@ -188,16 +185,16 @@ final class DevServer implements AutoCloseable {
     private static PooledDatabase database(
             DevOptions options,
             PoolOptions pool,
-            Components components,
+            Lifecycle lifecycle,
             InstantSource clock,
             Runnable databaseEnded) {
         try {
             DatabaseUrl url =
                     database(options.config())
-                            .orElseGet(() -> embedded(options, components, databaseEnded));
+                            .orElseGet(() -> embedded(options, lifecycle, databaseEnded));
 
             new Migrations(url, clock).prepare(options.config().database().migrateOnStart());
-            return components.add("database pool", new PooledDatabase(url, pool));
+            return lifecycle.add("database pool", new PooledDatabase(url, pool));
         } catch (EmbeddedPostgresException | SchemaException | DatabaseException e) {
             throw new StartupException(
                     "the database failed to start: " + oneLine(e) + stateHint(options), e);
@@ -213,7 +210,7 @@ final class DevServer implements AutoCloseable {
     }
 
     private static DatabaseUrl embedded(
-            DevOptions options, Components components, Runnable databaseEnded) {
+            DevOptions options, Lifecycle lifecycle, Runnable databaseEnded) {
         int port = options.config().dev().postgresPort();
         EmbeddedPostgres postgres =
                 options.state()
@@ -221,7 +218,7 @@ final class DevServer implements AutoCloseable {
                                 EmbeddedPostgres.persistent(
                                         state.resolve("postgres"), System.getenv(), port))
                         .orElseGet(() -> EmbeddedPostgres.ephemeral(System.getenv(), port));
-        components.add("PostgreSQL", postgres);
+        lifecycle.add("PostgreSQL", postgres);
         postgres.onUnexpectedEnd(databaseEnded);
         return postgres.url();
     }
@@ -325,6 +322,6 @@ final class DevServer implements AutoCloseable {
 
     @Override
     public void close() {
-        components.close();
+        lifecycle.close();
     }
 }

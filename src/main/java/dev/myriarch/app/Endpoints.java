@@ -10,7 +10,7 @@ import dev.myriarch.base.Coalesced;
 import dev.myriarch.http.AccessLog;
 import dev.myriarch.http.AllowedHosts;
 import dev.myriarch.http.ClientAddress;
-import dev.myriarch.http.ForeignPages;
+import dev.myriarch.http.CrossOriginGuard;
 import dev.myriarch.http.LogContextFilter;
 import dev.myriarch.http.PeerMemory;
 import dev.myriarch.http.Router;
@@ -38,7 +38,7 @@ final class Endpoints {
 
     private final ServerSettings settings;
     private final Core core;
-    private final OwnThreadFilter pages = new OwnThreadFilter();
+    private final PlatformThreadFilter pages = new PlatformThreadFilter();
     private final ClientAddress clients;
 
     /** Paths that are asked for so often that their log is at level debug. */
@@ -68,8 +68,9 @@ final class Endpoints {
         mount(listener, "/", ui).addAll(forPeople);
         List<Filter> api = mount(listener, "/api", router(listener.memory(), auth, capabilities));
         api.addAll(forPeople);
-        api.add(ForeignPages.forBrowserEndpoints());
-        mount(listener, settings.web().opampPath(), opamp).add(ForeignPages.forAgentEndpoints());
+        api.add(CrossOriginGuard.forBrowserEndpoints());
+        mount(listener, settings.web().opampPath(), opamp)
+                .add(CrossOriginGuard.forAgentEndpoints());
         mountExactly(listener, "/healthz", PlainHandlers.health(), ui);
         Readiness readiness =
                 new Readiness(core.database(), core.cluster().connected(), System::nanoTime)
@@ -146,8 +147,8 @@ final class Endpoints {
                 ApiRoutes.all(),
                 ApiRoutes.handlers(capabilities.stream().map(Capability::handlers).toList()),
                 List.of(
-                        new DatabaseOutage(),
-                        new CallersShare(core.database()),
+                        new DatabaseOutageFilter(),
+                        new ApiPoolQuotaFilter(core.database()),
                         new AuditFilter(
                                 new AuditLogPg(core.database()),
                                 core.clock(),

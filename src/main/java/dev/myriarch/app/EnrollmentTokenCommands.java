@@ -1,8 +1,8 @@
 package dev.myriarch.app;
 
 import dev.myriarch.auth.EnrollmentToken;
+import dev.myriarch.auth.EnrollmentTokenRequest;
 import dev.myriarch.auth.EnrollmentTokenUse;
-import dev.myriarch.auth.EnrollmentTokenWish;
 import dev.myriarch.auth.EnrollmentTokens;
 import dev.myriarch.cluster.ReplicaId;
 import dev.myriarch.cluster.pg.EventNotifier;
@@ -87,14 +87,14 @@ final class EnrollmentTokenCommands {
 
         @Override
         public Integer call() {
-            EnrollmentTokenWish wish = wish();
-            print(spec, store.use(tokens -> tokens.create(wish, ACTOR)).text().reveal());
+            EnrollmentTokenRequest tokenRequest = tokenRequest();
+            print(spec, store.use(tokens -> tokens.create(tokenRequest, ACTOR)).text().reveal());
             return 0;
         }
 
-        private EnrollmentTokenWish wish() {
+        private EnrollmentTokenRequest tokenRequest() {
             try {
-                return new EnrollmentTokenWish(name, labels, multiplex, Optional.empty());
+                return new EnrollmentTokenRequest(name, labels, multiplex, Optional.empty());
             } catch (IllegalArgumentException refused) {
                 throw new StartupException(String.valueOf(refused.getMessage()), refused);
             }

@@ -1,6 +1,6 @@
 package dev.myriarch.app;
 
-import dev.myriarch.base.Vital;
+import dev.myriarch.base.CriticalThread;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -35,9 +35,9 @@ final class FatalErrorHandler implements Thread.UncaughtExceptionHandler {
 
     @Override
     public void uncaughtException(Thread thread, Throwable failure) {
-        if (Vital.isFatal(failure)) {
+        if (CriticalThread.isFatal(failure)) {
             end(NO_MEMORY);
-        } else if (failure instanceof Vital.EndedException) {
+        } else if (failure instanceof CriticalThread.EndedException) {
             try {
                 LOG.log(Level.ERROR, "the server cannot go on", failure);
             } finally {

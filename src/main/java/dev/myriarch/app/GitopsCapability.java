@@ -9,7 +9,7 @@ import dev.myriarch.gen.Operation;
 import dev.myriarch.gitops.AwaitedCommit;
 import dev.myriarch.gitops.GitopsSyncer;
 import dev.myriarch.gitops.SyncOutcome;
-import dev.myriarch.gitops.api.FileAddress;
+import dev.myriarch.gitops.api.FileUrlTemplate;
 import dev.myriarch.gitops.api.GitopsHandlers;
 import dev.myriarch.gitops.api.WebhookHandler;
 import dev.myriarch.gitops.pg.GitopsStorePg;
@@ -32,16 +32,16 @@ final class GitopsCapability implements Capability {
 
     private final ServerSettings.Gitops settings;
     private final Core core;
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final GitopsHandlers handlers;
     private final WebhookHandler webhook;
     private final AwaitedCommit awaited;
     private final SyncMetrics metrics;
 
-    GitopsCapability(ServerSettings settings, Core core, Components components) {
+    GitopsCapability(ServerSettings settings, Core core, Lifecycle lifecycle) {
         this.settings = settings.gitops();
         this.core = core;
-        this.components = components;
+        this.lifecycle = lifecycle;
         this.metrics =
                 new SyncMetrics(
                         core.metrics(),
@@ -54,7 +54,7 @@ final class GitopsCapability implements Capability {
                                 core.repository().source().description(),
                                 settings.gitops().branch(),
                                 settings.gitops().path(),
-                                FileAddress.template(
+                                FileUrlTemplate.template(
                                         settings.gitops().fileUrl(),
                                         core.repository().source().description(),
                                         settings.gitops().path()),
@@ -99,7 +99,7 @@ final class GitopsCapability implements Capability {
         jobs.start(
                 Job.everywhere("active-snapshot", SNAPSHOT, core.repository().snapshot()::reload));
         JobRunner.Started sync = startSync(jobs);
-        components.add(
+        lifecycle.add(
                 "sync requests",
                 core.bus()
                         .subscribe(

@@ -4,7 +4,7 @@ import dev.myriarch.metrics.Counter;
 import dev.myriarch.metrics.Gauge;
 import dev.myriarch.metrics.MetricRegistry;
 import dev.myriarch.retention.Housekeeping;
-import dev.myriarch.retention.Kept;
+import dev.myriarch.retention.RetainedData;
 import java.time.Instant;
 
 /** Counts what housekeeping removes and where it fails. Thread-safe. */
@@ -26,8 +26,8 @@ final class HousekeepingMetrics implements Housekeeping.Observer {
                         "myriarch_housekeeping_failures_total",
                         "Runs that could not delete all expired data of a kind.",
                         "job");
-        for (Kept kept : Kept.values()) {
-            failures.begin(kept.text());
+        for (RetainedData data : RetainedData.values()) {
+            failures.begin(data.text());
         }
         lastRun =
                 metrics.gauge(
@@ -36,13 +36,13 @@ final class HousekeepingMetrics implements Housekeeping.Observer {
     }
 
     @Override
-    public void removed(Kept kept, int rows) {
-        deleted.add(rows, kept.text());
+    public void removed(RetainedData data, int rows) {
+        deleted.add(rows, data.text());
     }
 
     @Override
-    public void failed(Kept kept) {
-        failures.increment(kept.text());
+    public void failed(RetainedData data) {
+        failures.increment(data.text());
     }
 
     /** Everything that was due is removed. */

@@ -12,17 +12,17 @@ import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.cluster.Job;
 import dev.myriarch.cluster.JobRunner;
 import dev.myriarch.config.ArtifactsConfig;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.http.SharedRate;
+import dev.myriarch.http.BandwidthLimiter;
 import dev.myriarch.install.HostPlanner;
 import dev.myriarch.install.InstallCommands;
 import dev.myriarch.install.Platform;
 import dev.myriarch.install.api.BundleHandlers;
 import dev.myriarch.install.api.CommandHandler;
-import dev.myriarch.install.api.HostGate;
+import dev.myriarch.install.api.HostAuthenticator;
 import dev.myriarch.install.api.PlanHandler;
 import dev.myriarch.install.io.BundleSource;
 import dev.myriarch.install.io.FolderBundles;
@@ -64,21 +64,21 @@ final class InstallCapability implements Capability {
             HostGrants grants,
             TrustedRoot trustedRoot) {}
 
-    InstallCapability(ServerSettings settings, Core core, Others others, Components components) {
+    InstallCapability(ServerSettings settings, Core core, Others others, Lifecycle lifecycle) {
         this.settings = settings;
         this.core = core;
         this.platforms =
                 settings.install().settings().platforms().stream()
                         .flatMap(text -> Platform.parse(text).stream())
                         .collect(Collectors.toSet());
-        CacheFolder folder =
-                components.add(
+        CacheDirectory directory =
+                lifecycle.add(
                         "files of installers", ArtifactSource.installers(settings.artifacts()));
         this.bundles =
-                components.add(
+                lifecycle.add(
                         "installers",
                         new LocalBundles(
-                                source(folder, others.trustedRoot()), folder, core.clock()));
+                                source(directory, others.trustedRoot()), directory, core.clock()));
         Counter plans =
                 core.metrics()
                         .counter(
@@ -115,8 +115,8 @@ final class InstallCapability implements Capability {
 
     private void addHandlers(Others others, Counter plans, Counter downloads) {
         boolean certificateRequired = settings.opamp().certificateRequired();
-        HostGate gate =
-                new HostGate(
+        HostAuthenticator hostAuthenticator =
+                new HostAuthenticator(
                         new AgentCredentials(others.authenticator(), certificateRequired),
                         request ->
                                 others.certificates()
@@ -129,7 +129,7 @@ final class InstallCapability implements Capability {
                         new HostPlanner.Ports(
                                 core.repository().snapshot()::current,
                                 core.versions().targets()::of,
-                                new VersionStates(
+                                new VersionStateReader(
                                         new VersionSelectionStorePg(core.database()),
                                         new KeyValueStorePg(core.database(), core.clock()),
                                         new RolloutStorePg(core.database())),
@@ -140,13 +140,19 @@ final class InstallCapability implements Capability {
                         url,
                         settings.web().opampPath());
         handlers.putAll(
-                new PlanHandler(gate, planner, platforms, plans::increment, core.clock())
+                new PlanHandler(
+                                hostAuthenticator,
+                                planner,
+                                platforms,
+                                plans::increment,
+                                core.clock())
                         .handlers());
         handlers.putAll(
                 new BundleHandlers(
-                                gate,
+                                hostAuthenticator,
                                 bundles,
-                                new SharedRate(settings.artifacts().agents().maxBytesPerSecond()),
+                                new BandwidthLimiter(
+                                        settings.artifacts().agents().maxBytesPerSecond()),
                                 downloads::increment)
                         .handlers());
         handlers.putAll(
@@ -161,9 +167,9 @@ final class InstallCapability implements Capability {
                         .handlers());
     }
 
-    private BundleSource source(CacheFolder folder, TrustedRoot trustedRoot) {
+    private BundleSource source(CacheDirectory directory, TrustedRoot trustedRoot) {
         if (settings.install().bundles().isPresent()) {
-            return new FolderBundles(settings.install().bundles().get(), platforms, folder);
+            return new FolderBundles(settings.install().bundles().get(), platforms, directory);
         }
         String repository = Version.repository();
         Optional<SemanticVersion> version = ReleaseBundles.released(Version.current(), repository);
@@ -183,7 +189,7 @@ final class InstallCapability implements Capability {
                                 artifacts,
                                 mirror.isEmpty() ? repository + "/releases/download" : mirror,
                                 core.outbound()),
-                        folder,
+                        directory,
                         new Fetcher.Signature(
                                 ReleaseBundles.signer(repository, version.get()), trustedRoot),
                         "v" + version.get()));

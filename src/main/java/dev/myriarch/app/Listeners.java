@@ -64,14 +64,14 @@ final class Listeners {
 
     /** Empty when the metrics are off, or on the main listener. */
     static Optional<ThreadHttpServer> bindMetrics(
-            Config config, SettingsResolver resolver, Components components) {
+            Config config, SettingsResolver resolver, Lifecycle lifecycle) {
         return config.server()
                 .metricsListenAddr()
                 .filter(_ -> config.telemetry().metrics())
                 .map(address -> {
                     ThreadHttpServer listener =
                             bind(address, resolver, Optional.empty(), "server.metricsListenAddr");
-                    components.add("metrics listener", () -> listener.stop(0));
+                    lifecycle.add("metrics listener", () -> listener.stop(0));
                     return listener;
                 });
     }

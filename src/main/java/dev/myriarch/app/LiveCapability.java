@@ -15,10 +15,10 @@ final class LiveCapability implements Capability {
     private final LiveHub hub;
     private final LiveHandlers handlers;
 
-    LiveCapability(Core core, Components components) {
+    LiveCapability(Core core, Lifecycle lifecycle) {
         RolloutStorePg rollouts = new RolloutStorePg(core.database());
         hub =
-                components.add(
+                lifecycle.add(
                         "live events",
                         new LiveHub(core.bus(), core.clock(), LiveHub.Limits.defaults()));
         handlers =

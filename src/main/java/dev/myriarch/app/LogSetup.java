@@ -26,7 +26,7 @@ final class LogSetup {
         handler.setLevel(Level.ALL);
         ROOT.addHandler(handler);
         ROOT.setLevel(level);
-        StandingLogManager.keepHandlers();
+        ShutdownSafeLogManager.keepHandlers();
         // Libraries are quieter than we are: their details are not what an operator looks for.
         DRIVER.setLevel(Level.WARNING);
     }

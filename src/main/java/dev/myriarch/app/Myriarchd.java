@@ -22,9 +22,9 @@ public final class Myriarchd {
                     StopChangesCommand.class,
                     DropOldOffersCommand.class,
                     HealthcheckCommand.class,
-                    ConfigCommand.class,
+                    ServerConfigCommand.class,
                     AuthCommand.class,
-                    AuditCommand.class,
+                    ServerAuditCommand.class,
                     SigningKeyCommand.class);
 
     private Myriarchd() {}
@@ -68,6 +68,6 @@ public final class Myriarchd {
 
     /** Before anything is logged: the JDK looks once, when its own manager is initialized. */
     private static void installLogManager() {
-        System.setProperty("java.util.logging.manager", StandingLogManager.class.getName());
+        System.setProperty("java.util.logging.manager", ShutdownSafeLogManager.class.getName());
     }
 }

@@ -7,8 +7,8 @@ import dev.myriarch.config.Problem;
 import dev.myriarch.notify.MessageBodies.Form;
 import dev.myriarch.notify.NotificationEvent;
 import dev.myriarch.notify.NotificationEvent.Severity;
-import dev.myriarch.notify.Route;
-import dev.myriarch.notify.io.Channel;
+import dev.myriarch.notify.NotificationRoute;
+import dev.myriarch.notify.io.NotificationChannel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,14 +26,15 @@ final class NotificationChannels {
      *     secret cannot be used
      */
     static ServerSettings.Notifications of(NotificationsConfig notifications) {
-        List<Channel> channels = new ArrayList<>();
+        List<NotificationChannel> channels = new ArrayList<>();
         for (NotificationsConfig.Channel channel : notifications.channels()) {
-            Route route = new Route(channel.events(), Severity.of(channel.minSeverity()));
+            NotificationRoute route =
+                    new NotificationRoute(channel.events(), Severity.of(channel.minSeverity()));
             if (!route.unknown().isEmpty()) {
                 throw unknown(channels.size(), route.unknown().getFirst());
             }
             channels.add(
-                    new Channel(
+                    new NotificationChannel(
                             channel.name(),
                             Form.valueOf(channel.type().toUpperCase(Locale.ROOT)),
                             route,

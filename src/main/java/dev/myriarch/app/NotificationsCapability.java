@@ -32,22 +32,19 @@ final class NotificationsCapability implements Capability {
 
     private final ServerSettings.Notifications settings;
     private final Core core;
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final Notifier notifier;
     private final ChannelHandlers handlers;
     private final AuditChainPg auditChain;
-    private final RolloutNotices notices;
-    private final ReleaseNotices releaseNotices;
-    private final Troubles troubles;
+    private final RolloutNotifier notices;
+    private final ReleaseNotifier releaseNotices;
+    private final AlertEvaluator alerts;
 
     NotificationsCapability(
-            ServerSettings.Notifications settings,
-            URI publicUrl,
-            Core core,
-            Components components) {
+            ServerSettings.Notifications settings, URI publicUrl, Core core, Lifecycle lifecycle) {
         this.settings = settings;
         this.core = core;
-        this.components = components;
+        this.lifecycle = lifecycle;
         auditChain = new AuditChainPg(core.database());
         RolloutStorePg rollouts = new RolloutStorePg(core.database());
         KeyValueStorePg values = new KeyValueStorePg(core.database(), core.clock());
@@ -65,7 +62,7 @@ final class NotificationsCapability implements Capability {
                     sent.begin(channel.name(), "failed");
                 });
         notifier =
-                components.add(
+                lifecycle.add(
                         "notifications",
                         new Notifier(
                                 settings.channels(),
@@ -76,13 +73,13 @@ final class NotificationsCapability implements Capability {
                                 Notifier.Patience.DEFAULT,
                                 (channel, succeeded) ->
                                         sent.increment(channel, succeeded ? "sent" : "failed")));
-        notices = new RolloutNotices(new PendingNotices(values), rollouts, notifier);
+        notices = new RolloutNotifier(new PendingNotices(values), rollouts, notifier);
         releaseNotices =
-                new ReleaseNotices(
+                new ReleaseNotifier(
                         new PendingReleases(values), new ReleaseStorePg(core.database()), notifier);
-        troubles =
-                new Troubles(
-                        new Troubles.OfflineThreshold(
+        alerts =
+                new AlertEvaluator(
+                        new AlertEvaluator.OfflineThreshold(
                                 settings.offlinePercent(), settings.offlineFor()),
                         notifier,
                         () -> core.stores().repository().gitops().status(),
@@ -108,7 +105,7 @@ final class NotificationsCapability implements Capability {
             return;
         }
         JobRunner.Started look = jobs.start(Job.onLeader("notifications", LOOK, this::look));
-        components.add(
+        lifecycle.add(
                 "sync results",
                 core.bus()
                         .subscribe(
@@ -135,7 +132,7 @@ final class NotificationsCapability implements Capability {
         Instant now = core.clock().instant();
         notices.sendPending();
         releaseNotices.sendPending();
-        troubles.evaluate(now);
+        alerts.evaluate(now);
         AuditEntry.Link end = auditChain.head();
         if (end.position() > 0) {
             notifier.send(Notices.auditEnd(end.position() + ":" + end.hash(), now));

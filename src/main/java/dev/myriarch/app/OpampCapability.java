@@ -47,19 +47,19 @@ final class OpampCapability implements Capability {
             AgentCertificates certificates,
             ClientAddress clients,
             ReadOnlySwitch readOnly,
-            Components components) {
+            Lifecycle lifecycle) {
         this.settings = settings;
         this.core = core;
         this.clients = clients;
         this.certificates = certificates;
         this.keys = new KeyValueStorePg(core.database(), core.clock());
         ExecutorService pushes =
-                components.add(
+                lifecycle.add(
                         "pushes", Executors.newThreadPerTaskExecutor(core.tracer().threads()));
         server = new OpampServer(ports(authenticator, readOnly, pushes), settings.opamp());
         readOnly.onRelease(server::resume);
-        components.add("OpAMP", server);
-        components.add("agents", () -> server.drain(settings.timings().drainLimit()));
+        lifecycle.add("OpAMP", server);
+        lifecycle.add("agents", () -> server.drain(settings.timings().drainLimit()));
     }
 
     /** The endpoint, and what it knows of its connections. */

@@ -1,6 +1,6 @@
 package dev.myriarch.app;
 
-import dev.myriarch.assignment.Rehearsal;
+import dev.myriarch.assignment.AssignmentDryRun;
 import dev.myriarch.base.UuidV7;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiHandler;
@@ -27,7 +27,7 @@ final class PreviewCapability implements Capability {
         Previewer previewer =
                 new Previewer(
                         core.repository().snapshot()::current,
-                        new Rehearsal(
+                        new AssignmentDryRun(
                                 agents,
                                 assignments,
                                 core.repository().baselines(),

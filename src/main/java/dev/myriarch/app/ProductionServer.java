@@ -31,17 +31,17 @@ import java.util.Optional;
 final class ProductionServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final ThreadHttpServer listener;
     private final Optional<ThreadHttpServer> metricsListener;
     private final MetricRegistry metrics;
 
     private ProductionServer(
-            Components components,
+            Lifecycle lifecycle,
             ThreadHttpServer listener,
             Optional<ThreadHttpServer> metricsListener,
             MetricRegistry metrics) {
-        this.components = components;
+        this.lifecycle = lifecycle;
         this.metrics = metrics;
         this.listener = listener;
         this.metricsListener = metricsListener;
@@ -55,21 +55,20 @@ final class ProductionServer implements AutoCloseable {
      * @throws dev.myriarch.config.ConfigException when a setting cannot be used
      */
     static ProductionServer start(Config config, InstantSource clock) {
-        Components components = new Components();
+        Lifecycle lifecycle = new Lifecycle();
         boolean started = false;
         try {
-            ProductionServer server = start(config, components, clock);
+            ProductionServer server = start(config, lifecycle, clock);
             started = true;
             return server;
         } finally {
             if (!started) {
-                components.close();
+                lifecycle.close();
             }
         }
     }
 
-    private static ProductionServer start(
-            Config config, Components components, InstantSource clock) {
+    private static ProductionServer start(Config config, Lifecycle lifecycle, InstantSource clock) {
         SettingsResolver resolver = new SettingsResolver(config);
         ServerSettings settings =
                 resolver.resolve(
@@ -77,13 +76,13 @@ final class ProductionServer implements AutoCloseable {
         Optional<Secret> token = BootstrapSecrets.apiToken(config.auth().bootstrapAdmin());
         List<SeededToken> enrollmentTokens = SeededToken.read(config.opamp());
         Optional<TlsIdentity> tls = Listeners.identity(resolver, clock);
-        ThreadHttpServer listener = bindMain(config, resolver, tls, components);
+        ThreadHttpServer listener = bindMain(config, resolver, tls, lifecycle);
         MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
         HttpMetrics requests = new HttpMetrics(metrics);
         Optional<ThreadHttpServer> metricsListener =
-                Listeners.bindMetrics(config, resolver, components);
+                Listeners.bindMetrics(config, resolver, lifecycle);
         PooledDatabase database =
-                database(config, resolver.pool(settings.replica()), components, clock);
+                database(config, resolver.pool(settings.replica()), lifecycle, clock);
         DatabaseClock time = new DatabaseClock(database);
         Cluster cluster =
                 Cluster.ofMany(
@@ -91,7 +90,7 @@ final class ProductionServer implements AutoCloseable {
                         new ReplicaId(settings.replica()),
                         database,
                         metrics,
-                        components,
+                        lifecycle,
                         time);
         Outbound outbound = new Outbound(settings.outbound());
         Core core =
@@ -103,29 +102,29 @@ final class ProductionServer implements AutoCloseable {
                                 resolver.repositoryLimits(),
                                 outbound,
                                 time,
-                                components),
-                        components);
+                                lifecycle),
+                        lifecycle);
         TokenIssuer issuer = AuthCapability.issuer(core);
         token.ifPresent(text -> ensureToken(core, issuer, text));
         enrollmentTokens.forEach(each -> each.ensure(issuer));
         core.repository().snapshot().reload();
-        new Server(settings, core, components).start(listener, metricsListener, tls);
-        return new ProductionServer(components, listener, metricsListener, metrics);
+        new Server(settings, core, lifecycle).start(listener, metricsListener, tls);
+        return new ProductionServer(lifecycle, listener, metricsListener, metrics);
     }
 
     private static ThreadHttpServer bindMain(
             Config config,
             SettingsResolver resolver,
             Optional<TlsIdentity> tls,
-            Components components) {
+            Lifecycle lifecycle) {
         ThreadHttpServer listener =
                 Listeners.bind(config.server().listenAddr(), resolver, tls, "server.listenAddr");
-        components.add("bound listener", () -> listener.stop(0));
+        lifecycle.add("bound listener", () -> listener.stop(0));
         return listener;
     }
 
     private static PooledDatabase database(
-            Config config, PoolOptions pool, Components components, InstantSource clock) {
+            Config config, PoolOptions pool, Lifecycle lifecycle, InstantSource clock) {
         DatabaseUrl url =
                 BootstrapSecrets.database(config.database())
                         .orElseThrow(() -> new IllegalStateException("production has a DSN"));
@@ -135,7 +134,7 @@ final class ProductionServer implements AutoCloseable {
         } catch (SchemaException | DatabaseException e) {
             throw new StartupException(TextLogFormatter.oneLine(String.valueOf(e.getMessage())), e);
         }
-        return components.add("database pool", new PooledDatabase(url, pool));
+        return lifecycle.add("database pool", new PooledDatabase(url, pool));
     }
 
     /**
@@ -178,6 +177,6 @@ final class ProductionServer implements AutoCloseable {
 
     @Override
     public void close() {
-        components.close();
+        lifecycle.close();
     }
 }

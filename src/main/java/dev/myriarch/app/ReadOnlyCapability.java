@@ -24,13 +24,13 @@ final class ReadOnlyCapability implements Capability {
     private static final Duration READ = Duration.ofSeconds(1);
 
     private final Core core;
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final ReadOnlySwitch readOnly;
     private final ReadOnlyHandlers handlers;
 
-    ReadOnlyCapability(Core core, Components components) {
+    ReadOnlyCapability(Core core, Lifecycle lifecycle) {
         this.core = core;
-        this.components = components;
+        this.lifecycle = lifecycle;
         readOnly = new ReadOnlySwitch(new ReadOnlyStorePg(core.database(), core.clock()));
         handlers =
                 new ReadOnlyHandlers(
@@ -69,7 +69,7 @@ final class ReadOnlyCapability implements Capability {
     @Override
     public void start(JobRunner jobs) {
         JobRunner.Started read = jobs.start(Job.everywhere("read-only", READ, readOnly::refresh));
-        components.add(
+        lifecycle.add(
                 "read-only events",
                 core.bus()
                         .subscribe(

@@ -13,7 +13,7 @@ import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.metrics.Counter;
 import dev.myriarch.metrics.Gauge;
-import dev.myriarch.release.KnownPlaces;
+import dev.myriarch.release.CachingComponentLocator;
 import dev.myriarch.release.Release;
 import dev.myriarch.release.ReleaseSource;
 import dev.myriarch.release.ReleaseTracker;
@@ -45,7 +45,7 @@ final class ReleasesCapability implements Capability {
 
     private final ServerSettings.Releases settings;
     private final Core core;
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final Runnable news;
     private final ReleaseStorePg releases;
     private final SourceStatePg state;
@@ -59,10 +59,10 @@ final class ReleasesCapability implements Capability {
             Core core,
             FleetsBehind behind,
             Runnable news,
-            Components components) {
+            Lifecycle lifecycle) {
         this.settings = settings;
         this.core = core;
-        this.components = components;
+        this.lifecycle = lifecycle;
         this.news = news;
         releases = new ReleaseStorePg(core.database());
         state = new SourceStatePg(new KeyValueStorePg(core.database(), core.clock()));
@@ -88,8 +88,8 @@ final class ReleasesCapability implements Capability {
                                 releases, state, new PrincipalNamesPg(core.database())::find),
                         new ReleaseHandlers.Fleets(
                                 new ComponentGroupsPg(core.database()),
-                                new KnownPlaces(
-                                        new ComponentPlaces(
+                                new CachingComponentLocator(
+                                        new ComponentSourceLocator(
                                                 core.stores().inventory().agents(),
                                                 core.repository().assignment()),
                                         () ->
@@ -155,7 +155,7 @@ final class ReleasesCapability implements Capability {
         AtomicBoolean isAsked = new AtomicBoolean();
         JobRunner.Started look =
                 jobs.start(Job.onLeader("releases", TICK, () -> look(isAsked.getAndSet(false))));
-        components.add(
+        lifecycle.add(
                 "release requests",
                 core.bus()
                         .subscribe(

@@ -5,7 +5,7 @@ import dev.myriarch.cluster.Job;
 import dev.myriarch.cluster.JobRunner;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.opamp.OpampServer;
-import dev.myriarch.system.SilenceWatch;
+import dev.myriarch.system.ReplicaFailureDetector;
 import dev.myriarch.system.pg.ReplicasPg;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -25,27 +25,26 @@ final class ReplicasCapability implements Capability {
     private final ServerSettings settings;
     private final Core core;
     private final OpampServer opamp;
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final ReplicasPg replicas;
     private final Instant startedAt;
     private final Duration interval;
-    private final SilenceWatch watch;
-    private final StoredTimes times;
+    private final ReplicaFailureDetector detector;
+    private final StaleTimestampGuard timestamps;
 
-    ReplicasCapability(
-            ServerSettings settings, Core core, OpampServer opamp, Components components) {
+    ReplicasCapability(ServerSettings settings, Core core, OpampServer opamp, Lifecycle lifecycle) {
         this.settings = settings;
         this.core = core;
         this.opamp = opamp;
-        this.components = components;
+        this.lifecycle = lifecycle;
         this.replicas = core.stores().replicas();
         this.startedAt = core.clock().instant();
         ServerSettings.Timings timings = settings.timings();
         Duration third = timings.replicaTimeout().dividedBy(3);
         this.interval = third.compareTo(LONGEST_LOOK) < 0 ? third : LONGEST_LOOK;
-        this.watch = new SilenceWatch(timings.replicaTimeout(), interval);
-        this.times =
-                new StoredTimes(
+        this.detector = new ReplicaFailureDetector(timings.replicaTimeout(), interval);
+        this.timestamps =
+                new StaleTimestampGuard(
                         core.clock(), System::nanoTime, timings.lastSeenFlush().multipliedBy(3));
     }
 
@@ -67,7 +66,7 @@ final class ReplicasCapability implements Capability {
         jobs.start(Job.everywhere("watch-replicas", interval, this::watchReplicas));
         jobs.start(Job.onLeader("reap-replicas", interval, this::reap));
         jobs.start(Job.onLeader("sweep-agents", SWEEP, this::sweep));
-        components.add(
+        lifecycle.add(
                 "outages",
                 core.bus()
                         .subscribe(
@@ -75,7 +74,7 @@ final class ReplicasCapability implements Capability {
                                 BusEvent::isRare,
                                 event -> {
                                     if (event instanceof BusEvent.BusReconnected) {
-                                        times.onDatabaseOutage();
+                                        timestamps.onDatabaseOutage();
                                         jobs.retryFailed();
                                     }
                                 }));
@@ -83,7 +82,7 @@ final class ReplicasCapability implements Capability {
 
     private void watchReplicas() {
         Map<String, Instant> heartbeats = replicas.heartbeats();
-        watch.look(heartbeats, System.nanoTime());
+        detector.look(heartbeats, System.nanoTime());
         opamp.onlyReplica(heartbeats.size() <= 1);
     }
 
@@ -97,14 +96,14 @@ final class ReplicasCapability implements Capability {
     }
 
     private void sweep() {
-        if (times.areComparable()) {
+        if (timestamps.areComparable()) {
             opamp.sweep();
         }
     }
 
     /** Agents of a replica that is gone are offline, through no fault of their own. */
     private void reap() {
-        for (Map.Entry<String, Instant> gone : watch.lost().entrySet()) {
+        for (Map.Entry<String, Instant> gone : detector.lost().entrySet()) {
             String id = gone.getKey();
             if (!replicas.removeSilent(id, gone.getValue())) {
                 continue;

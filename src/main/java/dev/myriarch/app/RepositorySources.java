@@ -24,14 +24,14 @@ final class RepositorySources {
     private RepositorySources() {}
 
     /**
-     * @param components gets what has to be stopped
+     * @param lifecycle gets what has to be stopped
      */
     static RepositorySource of(
             GitopsConfig gitops,
             RepositoryLimits limits,
             Outbound outbound,
             InstantSource clock,
-            Components components) {
+            Lifecycle lifecycle) {
         if (!gitops.enabled()) {
             return new NoRepository();
         }
@@ -39,7 +39,7 @@ final class RepositorySources {
             return new DirectorySource(ConfigFiles.repository(gitops), limits, clock);
         }
         try {
-            return components.add("repository", new GitSource(settings(gitops, limits), outbound));
+            return lifecycle.add("repository", new GitSource(settings(gitops, limits), outbound));
         } catch (TlsFileException e) {
             throw new StartupException("gitops.auth.caFile: " + e.getMessage(), e);
         }

@@ -3,7 +3,7 @@ package dev.myriarch.app;
 import dev.myriarch.cluster.Job;
 import dev.myriarch.cluster.JobRunner;
 import dev.myriarch.retention.Housekeeping;
-import dev.myriarch.retention.Kept;
+import dev.myriarch.retention.RetainedData;
 import dev.myriarch.retention.pg.RetentionStorePg;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -46,6 +46,6 @@ final class RetentionCapability implements Capability {
                 Job.onLeader(
                         "expired-keys",
                         KEYS_INTERVAL,
-                        () -> housekeeping.remove(Kept.EXPIRED_KEYS)));
+                        () -> housekeeping.remove(RetainedData.EXPIRED_KEYS)));
     }
 }

@@ -34,8 +34,8 @@ import dev.myriarch.rollout.EngineEvent.CheckAnswered;
 import dev.myriarch.rollout.EngineEvent.ExecutorAnswered;
 import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutKind;
-import dev.myriarch.rollout.RolloutRounds;
 import dev.myriarch.rollout.RolloutRunner;
+import dev.myriarch.rollout.RolloutScheduler;
 import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.api.PolicyHandlers;
 import dev.myriarch.rollout.api.RolloutChanges;
@@ -73,15 +73,15 @@ final class RolloutCapability implements Capability {
 
     private final ServerSettings.Rollouts settings;
     private final Core core;
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final ReadOnlySwitch readOnly;
     private final RolloutHandlers handlers;
     private final PolicyHandlers policies;
     private final WindowHandlers windows;
-    private final VersionParts versions;
+    private final VersionWiring versions;
     private final BaselineKeeper baselines;
     private final RolloutRunner runner;
-    private final RolloutRounds rounds;
+    private final RolloutScheduler scheduler;
     private final RolloutGauges gauges;
     private volatile Runnable notices = () -> {};
 
@@ -94,11 +94,11 @@ final class RolloutCapability implements Capability {
             SecretRedactor redactor,
             ReadOnlySwitch readOnly,
             Launching launching,
-            Components components) {
+            Lifecycle lifecycle) {
         this.readOnly = readOnly;
         this.settings = settings;
         this.core = core;
-        this.components = components;
+        this.lifecycle = lifecycle;
         RolloutViewsPg views = new RolloutViewsPg(core.database());
         RolloutStorePg rollouts = new RolloutStorePg(core.database());
         ExecutorSecrets secrets =
@@ -106,7 +106,7 @@ final class RolloutCapability implements Capability {
                         settings.executors().secrets(),
                         name -> Optional.ofNullable(System.getenv(name)));
         ExecutorCalls calls =
-                components.add(
+                lifecycle.add(
                         "calls of executors",
                         new ExecutorCalls(
                                 launchers(settings.executors(), secrets, core, launching),
@@ -116,7 +116,7 @@ final class RolloutCapability implements Capability {
                                 this::tell,
                                 core.clock()));
         CheckCalls checks =
-                components.add(
+                lifecycle.add(
                         "questions of checks",
                         new CheckCalls(
                                 new PrometheusCalls(
@@ -153,7 +153,7 @@ final class RolloutCapability implements Capability {
                         () -> around(true),
                         settings.timezone(),
                         () -> UuidV7.create(core.clock().instant()),
-                        new OutsideCalls(calls, checks));
+                        new ExternalEffectDispatcher(calls, checks));
         this.handlers =
                 new RolloutHandlers(
                         rollouts,
@@ -163,7 +163,7 @@ final class RolloutCapability implements Capability {
                         new RolloutChanges(core.stores().repository().rendered()::find, redactor),
                         runner::act,
                         new PrincipalNamesPg(core.database())::find);
-        this.versions = new VersionParts(core, runner, handlers::summary);
+        this.versions = new VersionWiring(core, runner, handlers::summary);
         this.gauges = new RolloutGauges(rollouts, core.leadership(), core.metrics());
         this.windows =
                 new WindowHandlers(
@@ -174,14 +174,14 @@ final class RolloutCapability implements Capability {
                         core.clock());
         this.policies =
                 new PolicyHandlers(core.repository().snapshot()::current, settings.timezone());
-        this.rounds =
-                new RolloutRounds(
+        this.scheduler =
+                new RolloutScheduler(
                         core.clock(),
                         () -> core.tracer().run("rollouts.plan", this::plan),
                         settings.plan(),
                         this::tick,
                         settings.tick());
-        readOnly.onRelease(rounds::planSoon);
+        readOnly.onRelease(scheduler::planSoon);
     }
 
     /** The runner is made after those who ask. */
@@ -324,15 +324,16 @@ final class RolloutCapability implements Capability {
         // Also when the event that tells of a choice is lost.
         jobs.start(Job.everywhere("version-targets", TARGETS, core.versions().targets()::reload));
         JobRunner.Started round =
-                jobs.start(Job.onLeader("rollouts", PACE, rounds::run).restingUpTo(LONGEST_REST));
+                jobs.start(
+                        Job.onLeader("rollouts", PACE, scheduler::run).restingUpTo(LONGEST_REST));
         // Somebody waits for the first offer.
         core.repository()
                 .syncer()
                 .onFollowed(() -> {
-                    rounds.planSoon();
+                    scheduler.planSoon();
                     round.runNow();
                 });
-        components.add("rollout events", core.bus().subscribe("rollouts", this::onEvent));
+        lifecycle.add("rollout events", core.bus().subscribe("rollouts", this::onEvent));
         jobs.start(Job.onLeader("rollout-gauges", GAUGES, gauges::refresh));
     }
 
@@ -343,9 +344,9 @@ final class RolloutCapability implements Capability {
                     BusEvent.AgentRemoved _,
                     BusEvent.FleetVersionChanged _,
                     BusEvent.BusReconnected _ -> {
-                rounds.planSoon();
+                scheduler.planSoon();
             }
-            case BusEvent.AgentStateChanged _, BusEvent.RolloutChanged _ -> rounds.decideSoon();
+            case BusEvent.AgentStateChanged _, BusEvent.RolloutChanged _ -> scheduler.decideSoon();
             case BusEvent.DesiredStateChanged _,
                     BusEvent.AgentCommanded _,
                     BusEvent.AgentMoved _,

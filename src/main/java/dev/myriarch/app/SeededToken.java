@@ -1,6 +1,6 @@
 package dev.myriarch.app;
 
-import dev.myriarch.auth.EnrollmentTokenWish;
+import dev.myriarch.auth.EnrollmentTokenRequest;
 import dev.myriarch.auth.TokenIssuer;
 import dev.myriarch.auth.Tokens;
 import dev.myriarch.base.Secret;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** An enrollment token of the settings, which exists from the start on. */
-record SeededToken(Secret text, EnrollmentTokenWish wish) {
+record SeededToken(Secret text, EnrollmentTokenRequest tokenRequest) {
     /**
      * @throws ConfigException when a file cannot be read or holds no enrollment token
      */
@@ -37,7 +37,7 @@ record SeededToken(Secret text, EnrollmentTokenWish wish) {
                         : Optional.of(Instant.parse(token.expiresAt()));
         try {
             return new SeededToken(
-                    text, new EnrollmentTokenWish(token.name(), token.labels(), false, end));
+                    text, new EnrollmentTokenRequest(token.name(), token.labels(), false, end));
         } catch (IllegalArgumentException e) {
             throw wrong(file, String.valueOf(e.getMessage()));
         }
@@ -49,6 +49,6 @@ record SeededToken(Secret text, EnrollmentTokenWish wish) {
 
     /** Creates the token if it is missing. An existing token is left alone, even if revoked. */
     void ensure(TokenIssuer issuer) {
-        boolean _ = issuer.ensureEnrollmentToken(text.reveal(), wish);
+        boolean _ = issuer.ensureEnrollmentToken(text.reveal(), tokenRequest);
     }
 }

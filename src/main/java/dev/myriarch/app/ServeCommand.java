@@ -49,14 +49,14 @@ final class ServeCommand implements Callable<Integer> {
         ConfigFiles.logDeprecations(file);
         SettingWarnings.of(settings, ConfigFiles.secrets(file), true)
                 .forEach(warning -> LOG.log(Level.WARNING, warning.toString()));
-        int room = ConnectionPlaces.of(settings).agents();
+        int room = ConnectionLimits.of(settings).agents();
         if (room < settings.opamp().admission().maxConnectionsPerReplica()) {
             LOG.log(
                     Level.WARNING,
                     "opamp.maxConnectionsPerReplica: the limit of open files leaves room for {0,number,#} agents only: raise ulimit -n (systemd: LimitNOFILE)",
                     room);
         }
-        return StopSignal.run(
+        return ServerRunner.run(
                 settings.server().shutdownTimeout(),
                 _ -> {
                     ProductionServer server = start(settings, file);
@@ -77,7 +77,7 @@ final class ServeCommand implements Callable<Integer> {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         out.println("listening on: " + server.address());
         server.metricsAddress().ifPresent(address -> out.println("metrics on: " + address));
-        out.println("ready in " + StopSignal.millisSinceStart() + " ms");
+        out.println("ready in " + ServerRunner.millisSinceStart() + " ms");
         out.flush();
     }
 }

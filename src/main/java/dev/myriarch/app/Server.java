@@ -18,13 +18,13 @@ final class Server {
 
     private final ServerSettings settings;
     private final Core core;
-    private final Components components;
+    private final Lifecycle lifecycle;
     private final ClientAddress clients;
 
-    Server(ServerSettings settings, Core core, Components components) {
+    Server(ServerSettings settings, Core core, Lifecycle lifecycle) {
         this.settings = settings;
         this.core = core;
-        this.components = components;
+        this.lifecycle = lifecycle;
         this.clients = new ClientAddress(settings.web().trustedProxies());
     }
 
@@ -34,15 +34,15 @@ final class Server {
             Optional<ThreadHttpServer> metricsListener,
             Optional<TlsIdentity> tls) {
         // Removed after the jobs ended, so that no heartbeat brings it back.
-        components.add("registration", () -> core.stores().replicas().remove(settings.replica()));
+        lifecycle.add("registration", () -> core.stores().replicas().remove(settings.replica()));
         JobRunner jobs =
-                components.add(
+                lifecycle.add(
                         "jobs", new JobRunner(core.leadership(), new JobMetrics(core.metrics())));
-        AuthCapability auth = new AuthCapability(settings, core, components);
-        components.add("listener", () -> listener.stop(settings.timings().stopLimit()));
-        ReadOnlyCapability readOnly = new ReadOnlyCapability(core, components);
-        GitopsCapability gitops = new GitopsCapability(settings, core, components);
-        LiveCapability live = new LiveCapability(core, components);
+        AuthCapability auth = new AuthCapability(settings, core, lifecycle);
+        lifecycle.add("listener", () -> listener.stop(settings.timings().stopLimit()));
+        ReadOnlyCapability readOnly = new ReadOnlyCapability(core, lifecycle);
+        GitopsCapability gitops = new GitopsCapability(settings, core, lifecycle);
+        LiveCapability live = new LiveCapability(core, lifecycle);
         AgentCertificates certificates =
                 AgentCertificates.of(settings.agents(), clients, core.clock());
         OpampCapability opamp =
@@ -53,8 +53,8 @@ final class Server {
                         certificates,
                         clients,
                         readOnly.readOnly(),
-                        components);
-        ArtifactCapability artifacts = new ArtifactCapability(settings, core, components);
+                        lifecycle);
+        ArtifactCapability artifacts = new ArtifactCapability(settings, core, lifecycle);
         InstallCapability install =
                 new InstallCapability(
                         settings,
@@ -65,7 +65,7 @@ final class Server {
                                 artifacts.source(),
                                 artifacts.grants(),
                                 artifacts.trustedRoot()),
-                        components);
+                        lifecycle);
         RolloutCapability rollouts =
                 new RolloutCapability(
                         settings.rollouts(),
@@ -75,10 +75,10 @@ final class Server {
                         new RolloutCapability.Launching(
                                 artifacts.source(),
                                 SiteRelays.of(settings.artifacts().relays(), core)),
-                        components);
+                        lifecycle);
         NotificationsCapability notifications =
                 new NotificationsCapability(
-                        settings.notifications(), settings.web().publicUrl(), core, components);
+                        settings.notifications(), settings.web().publicUrl(), core, lifecycle);
         rollouts.onNotice(notifications::tellOfRollouts);
         AgentsCapability agents =
                 new AgentsCapability(core, rollouts, readOnly.readOnly(), opamp.redactor());
@@ -89,9 +89,9 @@ final class Server {
                         core,
                         rollouts.fleetsBehind(),
                         notifications::tellOfReleases,
-                        components);
+                        lifecycle);
         ReplicasCapability replicas =
-                new ReplicasCapability(settings, core, opamp.server(), components);
+                new ReplicasCapability(settings, core, opamp.server(), lifecycle);
         List<Capability> capabilities =
                 List.of(
                         auth,

@@ -9,7 +9,7 @@ import dev.myriarch.evidence.SigningKey;
 import dev.myriarch.executor.ExecutorSecrets;
 import dev.myriarch.executor.Launchers;
 import dev.myriarch.http.Cidr;
-import dev.myriarch.notify.io.Channel;
+import dev.myriarch.notify.io.NotificationChannel;
 import dev.myriarch.opamp.OpampSettings;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.release.ReleaseTracker;
@@ -175,7 +175,8 @@ record ServerSettings(
      * @param offlinePercent share of a fleet that is many agents
      * @param offlineFor how long they have to be gone
      */
-    record Notifications(List<Channel> channels, int offlinePercent, Duration offlineFor) {
+    record Notifications(
+            List<NotificationChannel> channels, int offlinePercent, Duration offlineFor) {
         Notifications {
             channels = List.copyOf(channels);
         }

@@ -9,7 +9,6 @@ import dev.myriarch.cluster.ReplicaId;
 import dev.myriarch.config.ArtifactsConfig;
 import dev.myriarch.config.AuthConfig;
 import dev.myriarch.config.Config;
-import dev.myriarch.config.ConfigException;
 import dev.myriarch.config.ExecutorsConfig;
 import dev.myriarch.config.GitopsConfig;
 import dev.myriarch.config.Mode;
@@ -63,11 +62,11 @@ final class SettingsResolver {
 
     private final Config config;
     private final PeerMemory memory;
-    private final ConnectionPlaces places;
+    private final ConnectionLimits connectionLimits;
 
     SettingsResolver(Config config) {
         this.config = config;
-        places = ConnectionPlaces.of(config);
+        connectionLimits = ConnectionLimits.of(config);
         memory =
                 PeerMemory.ofHeap(
                         Runtime.getRuntime().maxMemory(),
@@ -83,7 +82,7 @@ final class SettingsResolver {
      * @param publicUrl where the server is reached
      * @param generatedPassword of the development user, where the settings give none
      * @param allowedHosts names that people may call the server by; empty: any
-     * @throws ConfigException if a file with a secret cannot be used
+     * @throws dev.myriarch.config.ConfigException if a file with a secret cannot be used
      */
     ServerSettings resolve(
             URI publicUrl, Secret generatedPassword, Optional<Set<String>> allowedHosts) {
@@ -266,7 +265,7 @@ final class SettingsResolver {
         return new OpampSettings(
                 replica,
                 new OpampSettings.Limits(
-                        places.agents(),
+                        connectionLimits.agents(),
                         admission.connectRateLimit(),
                         admission.connectRatePerIp(),
                         admission.maxConnectionsPerToken(),
@@ -375,7 +374,7 @@ final class SettingsResolver {
 
     private int guests() {
         long byHeap = Math.max(LEAST_GUESTS, Runtime.getRuntime().maxMemory() / HEAP_PER_GUEST);
-        return (int) Math.min(byHeap, places.others());
+        return (int) Math.min(byHeap, connectionLimits.others());
     }
 
     /** Limits of the listener; what has no setting keeps its default. */
@@ -392,7 +391,7 @@ final class SettingsResolver {
                                 http.headerReadTimeout()))
                 .withConnections(
                         new HttpLimits.Connections(
-                                places.agents() + places.others(),
+                                connectionLimits.agents() + connectionLimits.others(),
                                 connections.backlog(),
                                 http.idleTimeout(),
                                 connections.writeTimeout(),

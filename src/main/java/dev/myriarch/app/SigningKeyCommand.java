@@ -3,9 +3,9 @@ package dev.myriarch.app;
 import dev.myriarch.audit.AuditAction;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.base.Value;
-import dev.myriarch.evidence.CheckingKey;
 import dev.myriarch.evidence.EvidenceException;
 import dev.myriarch.evidence.SigningKeys;
+import dev.myriarch.evidence.VerificationKey;
 import dev.myriarch.system.pg.KeyValueStorePg;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -61,7 +61,7 @@ final class SigningKeyCommand {
             return 0;
         }
 
-        private static CheckingKey rotate(SigningKeys keys) {
+        private static VerificationKey rotate(SigningKeys keys) {
             try {
                 return keys.rotate();
             } catch (EvidenceException e) {

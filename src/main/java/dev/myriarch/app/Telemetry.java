@@ -10,12 +10,12 @@ final class Telemetry {
     private Telemetry() {}
 
     /** Begins with it, and returns who records work; without a receiver nothing is recorded. */
-    static Tracer start(ServerSettings settings, Core.Ground ground, Components components) {
+    static Tracer start(ServerSettings settings, Core.Ground ground, Lifecycle lifecycle) {
         ExportCounts counts = new ExportCounts(ground.metrics());
         return settings.otlp()
                 .map(receiver -> {
                     Exporter exporter =
-                            components.add(
+                            lifecycle.add(
                                     "telemetry",
                                     new Exporter(
                                             receiver,
@@ -27,7 +27,7 @@ final class Telemetry {
                                             ground.metrics(),
                                             counts));
                     exporter.start();
-                    components.add("sent log", LogSetup.also(new SentLog(exporter)));
+                    lifecycle.add("sent log", LogSetup.also(new OtlpLogHandler(exporter)));
                     return exporter.tracer();
                 })
                 .orElse(Tracer.OFF);

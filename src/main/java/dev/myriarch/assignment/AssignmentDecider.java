@@ -65,7 +65,7 @@ public final class AssignmentDecider {
             Agent agent,
             Optional<ComponentSet> components,
             Function<Fleet, Optional<SemanticVersion>> versions,
-            History history) {
+            AssignmentHistory history) {
         AgentFacts facts = AgentFacts.of(snapshot, agent);
         Map<String, String> labels = facts.labels();
         Outcome unassigned = Outcome.unassigned(agent.assignment(), labels);
@@ -84,7 +84,7 @@ public final class AssignmentDecider {
                                 new Membership(
                                         snapshot, fleet, agent, labels, versions.apply(fleet)),
                                 facts.context(components),
-                                new Entrant(snapshot, fleet, agent, components, history));
+                                new JoiningAgent(snapshot, fleet, agent, components, history));
             }
         };
     }
@@ -150,7 +150,7 @@ public final class AssignmentDecider {
     }
 
     private static Decision member(
-            Membership member, RenderRequest.AgentContext context, Entrant entrant) {
+            Membership member, RenderRequest.AgentContext context, JoiningAgent joining) {
         Assignment before = member.agent().assignment();
         return switch (member.snapshot().render(member.fleet(), context)) {
             case RenderResult.Failed failed ->
@@ -161,7 +161,7 @@ public final class AssignmentDecider {
                             member,
                             RenderedConfig.of(
                                     rendered, member.fleet(), member.snapshot().revision()),
-                            entrant);
+                            joining);
         };
     }
 
@@ -169,13 +169,14 @@ public final class AssignmentDecider {
      * A member's configuration changes by rollout. An agent is still entering while its offered
      * configuration belongs to another fleet, even if errors came in between.
      */
-    private static Decision assigned(Membership member, RenderedConfig rendered, Entrant entrant) {
+    private static Decision assigned(
+            Membership member, RenderedConfig rendered, JoiningAgent joining) {
         Optional<String> fleet = Optional.of(member.fleet().name());
         Optional<ConfigHash> assigned = Optional.of(rendered.hash());
-        Entrant.Offer offer =
+        JoiningAgent.Offer offer =
                 member.agent().assignment().desiredFleet().equals(fleet)
-                        ? Entrant.Offer.none("")
-                        : entrant.offer(rendered.hash());
+                        ? JoiningAgent.Offer.none("")
+                        : joining.offer(rendered.hash());
         return new Decision(
                 Result.ASSIGNED,
                 offer.hash().isEmpty()

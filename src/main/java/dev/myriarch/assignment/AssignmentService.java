@@ -121,9 +121,9 @@ public final class AssignmentService implements AgentAssigner {
      * @param agent the one that exists, if any
      * @param attributes in place of what it reports; {@code labels.KEY} is a label of its token
      */
-    public SupposedAgent suppose(
+    public HypotheticalAgent suppose(
             Snapshot revision, Optional<Agent> agent, Map<String, String> attributes) {
-        return SupposedAgent.of(revision, agent, agent.flatMap(components::of), attributes);
+        return HypotheticalAgent.of(revision, agent, agent.flatMap(components::of), attributes);
     }
 
     /** The fleet that an agent without one nearly belongs to, and what is missing, in words. */

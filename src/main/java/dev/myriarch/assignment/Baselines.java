@@ -67,19 +67,19 @@ public final class Baselines {
     }
 
     /** The history of the active revision. */
-    History before(Snapshot active) {
+    AssignmentHistory before(Snapshot active) {
         return new View(active, () -> state(active.revision()));
     }
 
     /** The history of a revision that is not applied: every agent enrolled before it. */
-    History beforePreview(Snapshot candidate) {
+    AssignmentHistory beforePreview(Snapshot candidate) {
         BaselineStore.State read = store.read();
         BaselineStore.State then =
                 new BaselineStore.State(candidate.revision(), Instant.MAX, read.fleets());
         return new View(candidate, () -> then);
     }
 
-    private final class View implements History {
+    private final class View implements AssignmentHistory {
         private final Snapshot evaluated;
         private final Supplier<BaselineStore.State> state;
 

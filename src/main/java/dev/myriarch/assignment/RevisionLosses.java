@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /** Holds every agent that has a fleet against the fleets of a revision. Thread-safe. */
 public final class RevisionLosses implements FleetLosses {
-    private final EveryAgent agents;
+    private final AgentScan agents;
 
     public RevisionLosses(AgentStore agents, AssignmentStore assignments) {
-        this.agents = new EveryAgent(agents, assignments);
+        this.agents = new AgentScan(agents, assignments);
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class StoppedChanges {
         return assigned.isEmpty() ? Set.of() : among(baselines.before(evaluated), fleet, assigned);
     }
 
-    Set<AgentId> among(History history, String fleet, Map<AgentId, ConfigHash> assigned) {
+    Set<AgentId> among(AssignmentHistory history, String fleet, Map<AgentId, ConfigHash> assigned) {
         Baseline baseline = history.fleets().getOrDefault(fleet, FleetHistory.NONE).current();
         if (baseline.stop().isEmpty()) {
             return Set.of();
@@ -63,7 +63,7 @@ public final class StoppedChanges {
         if (answers.size() + open.size() > MAX_CACHED) {
             answers.clear();
         }
-        EveryAgent.each(
+        AgentScan.each(
                 agents,
                 List.copyOf(open.keySet()),
                 agent ->
@@ -73,7 +73,7 @@ public final class StoppedChanges {
         return found;
     }
 
-    private boolean isStopped(History history, Question question, Agent agent) {
+    private boolean isStopped(AssignmentHistory history, Question question, Agent agent) {
         boolean isStopped =
                 renders(history, question.stopped(), question, agent)
                         && question.good()
@@ -83,12 +83,14 @@ public final class StoppedChanges {
         return isStopped;
     }
 
-    private boolean renders(History history, String revision, Question question, Agent agent) {
+    private boolean renders(
+            AssignmentHistory history, String revision, Question question, Agent agent) {
         return history.revision(revision)
                 .flatMap(then ->
                         then.fleet(question.fleet())
                                 .map(fleet ->
-                                        Entrant.render(then, fleet, agent, components.of(agent))))
+                                        JoiningAgent.render(
+                                                then, fleet, agent, components.of(agent))))
                 .filter(result ->
                         result instanceof RenderResult.Rendered rendered
                                 && rendered.hash().equals(question.hash()))

@@ -58,7 +58,7 @@ public final class VersionFit {
     public Fit check(Snapshot snapshot, Fleet fleet, List<AgentId> members, String version) {
         Found found = new Found(new LinkedHashSet<>(), new LinkedHashSet<>(), new TreeSet<>());
         Set<Group> known = new HashSet<>();
-        EveryAgent.each(
+        AgentScan.each(
                 agents,
                 members,
                 agent -> {

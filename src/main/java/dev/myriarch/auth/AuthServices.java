@@ -164,7 +164,7 @@ public final class AuthServices implements AutoCloseable {
 
     /** Where people and their credentials are stored. */
     public record Stores(
-            Transactions<People.Stores> people,
+            Transactions<UserAdministration.Stores> people,
             SessionStore sessions,
             ApiTokenStore apiTokens,
             KeyValueStore keyValues) {}

@@ -57,9 +57,9 @@ public final class EnrollmentTokens {
      * @param actor reference of the principal that wants it
      * @throws IllegalArgumentException when it would end before it begins
      */
-    public Created create(EnrollmentTokenWish wish, String actor) {
+    public Created create(EnrollmentTokenRequest tokenRequest, String actor) {
         Instant now = clock.instant();
-        if (wish.expiresAt().filter(end -> !end.isAfter(now)).isPresent()) {
+        if (tokenRequest.expiresAt().filter(end -> !end.isAfter(now)).isPresent()) {
             throw new IllegalArgumentException("expiresAt must be in the future");
         }
         String text = Tokens.create(Brand.ENROLLMENT_TOKEN_PREFIX, random);
@@ -67,12 +67,12 @@ public final class EnrollmentTokens {
                 new EnrollmentToken(
                         UuidV7.create(now),
                         Tokens.displayPrefix(text),
-                        wish.name(),
-                        wish.labels(),
-                        wish.multiplex(),
+                        tokenRequest.name(),
+                        tokenRequest.labels(),
+                        tokenRequest.multiplex(),
                         actor,
                         now,
-                        wish.expiresAt(),
+                        tokenRequest.expiresAt(),
                         Optional.empty());
         boolean isNew =
                 transactions.run(stores -> {

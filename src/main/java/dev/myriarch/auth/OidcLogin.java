@@ -1,7 +1,6 @@
 package dev.myriarch.auth;
 
 import dev.myriarch.auth.oidc.OidcClient;
-import dev.myriarch.auth.oidc.OidcException;
 import dev.myriarch.auth.oidc.PendingLogin;
 import dev.myriarch.auth.oidc.ProvedUser;
 import dev.myriarch.auth.oidc.Provider;
@@ -63,7 +62,7 @@ public final class OidcLogin {
     /**
      * @param redirect a path on this server, where the browser goes in the end
      * @param anew for somebody else than whom the provider knows already
-     * @throws OidcException when the provider is away
+     * @throws dev.myriarch.auth.oidc.OidcException when the provider is away
      */
     public OidcClient.Departure depart(String redirect, boolean anew) {
         return client.depart(redirect, anew);
@@ -73,7 +72,7 @@ public final class OidcLogin {
      * Finishes what the browser began, once: the same answer does not let anybody in again.
      *
      * @param cookie that the browser got when it left
-     * @throws OidcException when nothing is proved
+     * @throws dev.myriarch.auth.oidc.OidcException when nothing is proved
      */
     public Arrival arrive(Optional<String> cookie, OidcClient.Return back) {
         PendingLogin login = client.pending(cookie, back.state());

@@ -1,6 +1,6 @@
 package dev.myriarch.auth;
 
-import dev.myriarch.base.OwnThread;
+import dev.myriarch.base.PlatformThreadRunner;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -48,7 +48,7 @@ final class PasswordQueue {
             return Optional.empty();
         }
         try {
-            return Optional.of(OwnThread.call("password", comparison::getAsBoolean));
+            return Optional.of(PlatformThreadRunner.call("password", comparison::getAsBoolean));
         } finally {
             places.release();
         }

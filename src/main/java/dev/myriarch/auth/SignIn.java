@@ -20,7 +20,7 @@ final class SignIn {
     /** Nobody but the settings and the identity provider decides here. */
     private static final String ACTOR = "system";
 
-    private final Transactions<People.Stores> transactions;
+    private final Transactions<UserAdministration.Stores> transactions;
     private final Consumer<BusEvent> events;
     private final InstantSource clock;
 
@@ -28,7 +28,7 @@ final class SignIn {
      * @param events sends to every replica
      */
     SignIn(
-            Transactions<People.Stores> transactions,
+            Transactions<UserAdministration.Stores> transactions,
             Consumer<BusEvent> events,
             InstantSource clock) {
         this.transactions = transactions;
@@ -112,7 +112,7 @@ final class SignIn {
         }
     }
 
-    private static void record(People.Stores stores, User user, Instant now) {
+    private static void record(UserAdministration.Stores stores, User user, Instant now) {
         stores.audit()
                 .record(
                         AuditAction.UPDATE_USER.event(

@@ -87,23 +87,23 @@ public final class TokenIssuer {
     public boolean ensureEnrollmentToken(
             String text, String name, Map<String, String> labels, boolean multiplex) {
         return ensureEnrollmentToken(
-                text, new EnrollmentTokenWish(name, labels, multiplex, Optional.empty()));
+                text, new EnrollmentTokenRequest(name, labels, multiplex, Optional.empty()));
     }
 
     /** Creates the enrollment token unless it is there; a revoked one stays revoked. */
-    public boolean ensureEnrollmentToken(String text, EnrollmentTokenWish wish) {
+    public boolean ensureEnrollmentToken(String text, EnrollmentTokenRequest tokenRequest) {
         requireForm(Tokens.isEnrollmentToken(text), "an enrollment token", "myre_");
         Instant now = clock.instant();
         return enrollmentTokens.insertIfAbsent(
                 new EnrollmentToken(
                         UuidV7.create(now),
                         Tokens.displayPrefix(text),
-                        wish.name(),
-                        wish.labels(),
-                        wish.multiplex(),
+                        tokenRequest.name(),
+                        tokenRequest.labels(),
+                        tokenRequest.multiplex(),
                         CREATOR,
                         now,
-                        wish.expiresAt(),
+                        tokenRequest.expiresAt(),
                         Optional.empty()),
                 Tokens.hash(text));
     }

@@ -1,6 +1,6 @@
 package dev.myriarch.blueprint;
 
-import dev.myriarch.template.References;
+import dev.myriarch.template.TemplateReferences;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ record AgentInputs(Set<String> attributes, boolean everything) {
     private static final int LONGEST_VALUE = 1024;
 
     static AgentInputs of(Chain chain) {
-        List<References> read = new ArrayList<>();
+        List<TemplateReferences> read = new ArrayList<>();
         chain.forEachTemplate((template, _) -> read.add(template.references()));
         Set<String> attributes = new HashSet<>();
         read.forEach(each -> attributes.addAll(each.attributes()));

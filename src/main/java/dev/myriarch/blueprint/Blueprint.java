@@ -15,7 +15,7 @@ import java.util.Optional;
 public record Blueprint(
         String name,
         Optional<Parent> parent,
-        List<Parameter> parameters,
+        List<BlueprintParameter> parameters,
         MapNode config,
         List<Fragment> fragments,
         List<String> remove,

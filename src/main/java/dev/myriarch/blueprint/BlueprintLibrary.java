@@ -80,11 +80,11 @@ public final class BlueprintLibrary {
     }
 
     private void declare(Blueprint leaf, List<Blueprint> layers) {
-        Map<String, Parameter> parameters = new LinkedHashMap<>();
+        Map<String, BlueprintParameter> parameters = new LinkedHashMap<>();
         boolean sound = true;
         for (Blueprint layer : layers) {
-            for (Parameter parameter : layer.parameters()) {
-                Parameter earlier = parameters.put(parameter.name(), parameter);
+            for (BlueprintParameter parameter : layer.parameters()) {
+                BlueprintParameter earlier = parameters.put(parameter.name(), parameter);
                 if (earlier != null && earlier.type() != parameter.type()) {
                     sound = false;
                     reportConflict(leaf, layer, earlier, parameter);
@@ -97,7 +97,10 @@ public final class BlueprintLibrary {
     }
 
     private void reportConflict(
-            Blueprint leaf, Blueprint layer, Parameter earlier, Parameter parameter) {
+            Blueprint leaf,
+            Blueprint layer,
+            BlueprintParameter earlier,
+            BlueprintParameter parameter) {
         if (layer.name().equals(leaf.name())) {
             findings.add(
                     Finding.error(

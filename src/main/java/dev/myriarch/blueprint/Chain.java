@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
  *
  * @param parameters in the order of their first declaration; the last declaration counts
  */
-public record Chain(List<Blueprint> layers, Map<String, Parameter> parameters) {
+public record Chain(List<Blueprint> layers, Map<String, BlueprintParameter> parameters) {
     public Chain {
         layers = List.copyOf(layers);
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));

@@ -84,7 +84,7 @@ final class FieldCheck {
                                                     == IssueCode.UNKNOWN_COMPONENT_FIELD);
                     if (!misspelt && described.precision() != Precision.NEAR) {
                         found.addAll(
-                                NeedCheck.check(
+                                RequiredSettingsCheck.check(
                                         name, component.needs(), settings, entry, described));
                     }
                     return found;

@@ -14,7 +14,7 @@ public final class ParameterCheck {
     /** Defaults, and entries of enum, that their own declaration refuses. */
     public static List<Finding> declarations(Blueprint blueprint) {
         List<Finding> findings = new ArrayList<>();
-        for (Parameter parameter : blueprint.parameters()) {
+        for (BlueprintParameter parameter : blueprint.parameters()) {
             parameter.constraints().allowed().stream()
                     .flatMap(value -> ParameterRules.typeProblem(parameter.type(), value).stream())
                     .forEach(problem ->
@@ -43,7 +43,7 @@ public final class ParameterCheck {
         List<Finding> findings = new ArrayList<>();
         new TreeMap<>(values)
                 .forEach((name, value) -> {
-                    Parameter parameter = chain.parameters().get(name);
+                    BlueprintParameter parameter = chain.parameters().get(name);
                     if (parameter == null) {
                         findings.add(
                                 Finding.error(

@@ -34,7 +34,7 @@ final class ParameterResolver {
         List<Finding> findings = new ArrayList<>(undeclared(chain, request));
         Map<String, Value> values = new LinkedHashMap<>();
         Map<String, Candidate> given = new LinkedHashMap<>();
-        for (Parameter parameter : chain.parameters().values()) {
+        for (BlueprintParameter parameter : chain.parameters().values()) {
             int before = findings.size();
             Optional<Candidate> winner = winner(parameter, request, findings);
             values.put(parameter.name(), winner.map(Candidate::value).orElse(Value.ofNull()));
@@ -50,7 +50,7 @@ final class ParameterResolver {
     record Candidate(Value value, ParameterValue.Source source, Origin origin) {}
 
     private static Optional<Candidate> winner(
-            Parameter parameter, RenderRequest request, List<Finding> findings) {
+            BlueprintParameter parameter, RenderRequest request, List<Finding> findings) {
         Optional<Candidate> candidate =
                 given(parameter, request.overrides(), ParameterValue.Source.OVERRIDE)
                         .or(() ->
@@ -78,12 +78,14 @@ final class ParameterResolver {
     }
 
     private static Optional<Candidate> given(
-            Parameter parameter, Map<String, ParameterValue> values, ParameterValue.Source source) {
+            BlueprintParameter parameter,
+            Map<String, ParameterValue> values,
+            ParameterValue.Source source) {
         return Optional.ofNullable(values.get(parameter.name()))
                 .map(value -> new Candidate(value.value(), source, value.origin()));
     }
 
-    private static Optional<Candidate> byDefault(Parameter parameter) {
+    private static Optional<Candidate> byDefault(BlueprintParameter parameter) {
         return parameter
                 .defaultValue()
                 .map(value ->
@@ -91,7 +93,7 @@ final class ParameterResolver {
     }
 
     private static Optional<Candidate> fromAttribute(
-            Parameter parameter, String text, List<Finding> findings) {
+            BlueprintParameter parameter, String text, List<Finding> findings) {
         Optional<Value> value = ParameterRules.convert(parameter.type(), text);
         if (value.isEmpty()) {
             findings.add(
@@ -110,7 +112,7 @@ final class ParameterResolver {
     }
 
     private static boolean accepted(
-            Parameter parameter, Candidate candidate, List<Finding> findings) {
+            BlueprintParameter parameter, Candidate candidate, List<Finding> findings) {
         Optional<String> problem = ParameterRules.problem(parameter, candidate.value());
         problem.ifPresent(text ->
                 findings.add(
@@ -125,7 +127,7 @@ final class ParameterResolver {
         return problem.isEmpty();
     }
 
-    private static Finding missing(Parameter parameter, RenderRequest request) {
+    private static Finding missing(BlueprintParameter parameter, RenderRequest request) {
         return Finding.error(
                 IssueCode.MISSING_PARAMETER,
                 request.reference(),

@@ -16,12 +16,12 @@ final class ParameterRules {
     private ParameterRules() {}
 
     /** What is wrong with {@code value}, as the end of a sentence; empty when nothing is. */
-    static Optional<String> problem(Parameter parameter, Value value) {
+    static Optional<String> problem(BlueprintParameter parameter, Value value) {
         return typeProblem(parameter.type(), value).or(() -> constraintProblem(parameter, value));
     }
 
     /** The same for the type alone. */
-    static Optional<String> typeProblem(Parameter.Type type, Value value) {
+    static Optional<String> typeProblem(BlueprintParameter.Type type, Value value) {
         boolean fits =
                 switch (type) {
                     case STRING -> value instanceof Value.Text;
@@ -33,11 +33,11 @@ final class ParameterRules {
                     case MAP -> value instanceof Value.Mapping;
                 };
         if (!fits) {
-            String hint = type == Parameter.Type.STRING ? "; put it in quotes" : "";
+            String hint = type == BlueprintParameter.Type.STRING ? "; put it in quotes" : "";
             return Optional.of(
                     "must be of type %s, not %s%s".formatted(type.text(), value.typeName(), hint));
         }
-        if (type == Parameter.Type.DURATION
+        if (type == BlueprintParameter.Type.DURATION
                 && value instanceof Value.Text(String text)
                 && GoDuration.parse(text).isEmpty()) {
             return Optional.of("must be a duration such as 30s or 1h30m, not " + Quote.of(text));
@@ -54,8 +54,8 @@ final class ParameterRules {
         };
     }
 
-    private static Optional<String> constraintProblem(Parameter parameter, Value value) {
-        Parameter.Constraints constraints = parameter.constraints();
+    private static Optional<String> constraintProblem(BlueprintParameter parameter, Value value) {
+        BlueprintParameter.Constraints constraints = parameter.constraints();
         if (!constraints.allowed().isEmpty()
                 && constraints.allowed().stream().noneMatch(each -> same(each, value))) {
             return Optional.of(
@@ -88,7 +88,8 @@ final class ParameterRules {
                                 .formatted(pattern, Quote.of(text)));
     }
 
-    private static Optional<String> rangeProblem(Parameter.Constraints constraints, Value value) {
+    private static Optional<String> rangeProblem(
+            BlueprintParameter.Constraints constraints, Value value) {
         if (!isNumber(value)) {
             return Optional.empty();
         }
@@ -127,7 +128,7 @@ final class ParameterRules {
     }
 
     /** The value that the text of an attribute stands for; empty when it does not fit the type. */
-    static Optional<Value> convert(Parameter.Type type, String text) {
+    static Optional<Value> convert(BlueprintParameter.Type type, String text) {
         return switch (type) {
             case STRING, DURATION -> Optional.of(Value.of(text));
             case INT -> {

@@ -52,7 +52,7 @@ public record Provenance(
      */
     public record ParameterUse(
             String name,
-            Parameter.Type type,
+            BlueprintParameter.Type type,
             String value,
             Optional<ParameterValue.Source> source,
             Optional<String> attribute,

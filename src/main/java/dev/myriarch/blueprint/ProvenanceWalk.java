@@ -6,10 +6,10 @@ import dev.myriarch.blueprint.ConfigNode.ListNode;
 import dev.myriarch.blueprint.ConfigNode.MapNode;
 import dev.myriarch.blueprint.ConfigNode.ScalarLeaf;
 import dev.myriarch.blueprint.ConfigNode.TemplateLeaf;
-import dev.myriarch.redaction.ConfigPlace;
-import dev.myriarch.redaction.ConfigPlace.NamedPair;
+import dev.myriarch.redaction.ConfigLocation;
+import dev.myriarch.redaction.ConfigLocation.NamedPair;
 import dev.myriarch.redaction.SecretNames;
-import dev.myriarch.template.References;
+import dev.myriarch.template.TemplateReferences;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -65,15 +65,15 @@ final class ProvenanceWalk {
      * @param setting says whether a secret stands here
      */
     private record Place(
-            String path, List<String> written, Provenance.Reads reads, ConfigPlace setting) {
+            String path, List<String> written, Provenance.Reads reads, ConfigLocation setting) {
         static final Place ROOT =
                 new Place(
                         "",
                         List.of(),
                         Provenance.Reads.NOTHING,
-                        ConfigPlace.root(SettingSecrets.bundled()));
+                        ConfigLocation.root(SettingSecrets.bundled()));
 
-        Place below(String key, String writtenKey, Provenance.Reads more, ConfigPlace below) {
+        Place below(String key, String writtenKey, Provenance.Reads more, ConfigLocation below) {
             List<String> keys = new ArrayList<>(written);
             keys.add(writtenKey);
             return new Place(
@@ -103,7 +103,7 @@ final class ProvenanceWalk {
 
     private List<Provenance.ParameterUse> parameters() {
         List<Provenance.ParameterUse> uses = new ArrayList<>();
-        for (Parameter parameter : steps.chain().parameters().values()) {
+        for (BlueprintParameter parameter : steps.chain().parameters().values()) {
             Optional<ParameterResolver.Candidate> given =
                     Optional.ofNullable(steps.parameters().given().get(parameter.name()));
             Value value = given.map(ParameterResolver.Candidate::value).orElse(Value.ofNull());
@@ -197,7 +197,7 @@ final class ProvenanceWalk {
     }
 
     /** The layers wrote nothing below a template, so what they wrote stays the place of that. */
-    private static Place inside(Place place, String key, ConfigPlace setting) {
+    private static Place inside(Place place, String key, ConfigLocation setting) {
         Place below = place.below(key, key, Provenance.Reads.NOTHING, setting);
         return new Place(below.path(), place.written(), below.reads(), setting);
     }
@@ -241,7 +241,7 @@ final class ProvenanceWalk {
     }
 
     /** The place of {@code value}, which stands in {@code map} below {@code key}. */
-    private static ConfigPlace setting(MapNode map, String key, ConfigNode value, Place place) {
+    private static ConfigLocation setting(MapNode map, String key, ConfigNode value, Place place) {
         return place.setting()
                 .below(
                         key,
@@ -257,7 +257,7 @@ final class ProvenanceWalk {
                                 : Optional.empty());
     }
 
-    private Provenance.Reads reads(References references) {
+    private Provenance.Reads reads(TemplateReferences references) {
         TreeSet<String> parameters = new TreeSet<>(references.parameters());
         if (references.anyParameter()) {
             parameters.addAll(steps.chain().parameters().keySet());

@@ -27,10 +27,10 @@ public final class Renderer {
     private final Map<String, AgentInputs> inputs = new ConcurrentHashMap<>();
 
     /** A template may fail because its time was over, and succeed the next time. */
-    private final RenderMemory<RenderRequest> byRequest = new RenderMemory<>(_ -> false);
+    private final RenderCache<RenderRequest> byRequest = new RenderCache<>(_ -> false);
 
     /** Requests that differ may still come to one tree, which is checked and written once. */
-    private final RenderMemory<EvaluatedTree> byTree = new RenderMemory<>(EvaluatedTree::isSmall);
+    private final RenderCache<EvaluatedTree> byTree = new RenderCache<>(EvaluatedTree::isSmall);
 
     public Renderer(BlueprintLibrary library) {
         this.library = library;

@@ -1,6 +1,6 @@
 package dev.myriarch.blueprint;
 
-import dev.myriarch.redaction.DescribedPlace;
+import dev.myriarch.redaction.DescribedLocation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -14,39 +14,39 @@ public final class SettingSecrets {
     private SettingSecrets() {}
 
     /** The place of a whole configuration. */
-    public static DescribedPlace bundled() {
+    public static DescribedLocation bundled() {
         return new Root(ComponentFields.bundled().releases());
     }
 
-    private record Root(Collection<ReleaseFields> releases) implements DescribedPlace {
+    private record Root(Collection<ReleaseFields> releases) implements DescribedLocation {
         @Override
         public Handling handling() {
             return Handling.UNKNOWN;
         }
 
         @Override
-        public DescribedPlace below(String key) {
+        public DescribedLocation below(String key) {
             return ComponentKind.of(key)
                     .filter(kind -> kind.plural().equals(key))
-                    .<DescribedPlace>map(kind -> new Section(releases, kind))
+                    .<DescribedLocation>map(kind -> new Section(releases, kind))
                     .orElse(UNKNOWN);
         }
 
         @Override
-        public DescribedPlace element() {
+        public DescribedLocation element() {
             return UNKNOWN;
         }
     }
 
     private record Section(Collection<ReleaseFields> releases, ComponentKind kind)
-            implements DescribedPlace {
+            implements DescribedLocation {
         @Override
         public Handling handling() {
             return Handling.UNKNOWN;
         }
 
         @Override
-        public DescribedPlace below(String key) {
+        public DescribedLocation below(String key) {
             return Setting.of(
                     releases.stream()
                             .flatMap(each -> each.find(kind, FieldCheck.type(key)).stream())
@@ -55,7 +55,7 @@ public final class SettingSecrets {
         }
 
         @Override
-        public DescribedPlace element() {
+        public DescribedLocation element() {
             return UNKNOWN;
         }
     }
@@ -63,8 +63,8 @@ public final class SettingSecrets {
     /**
      * @param shapes one for each release that has the setting
      */
-    private record Setting(List<FieldShape> shapes) implements DescribedPlace {
-        static DescribedPlace of(List<FieldShape> shapes) {
+    private record Setting(List<FieldShape> shapes) implements DescribedLocation {
+        static DescribedLocation of(List<FieldShape> shapes) {
             return shapes.isEmpty() ? UNKNOWN : new Setting(shapes);
         }
 
@@ -79,7 +79,7 @@ public final class SettingSecrets {
         }
 
         @Override
-        public DescribedPlace below(String key) {
+        public DescribedLocation below(String key) {
             return of(
                     shapes.stream()
                             .flatMap(shape ->
@@ -91,7 +91,7 @@ public final class SettingSecrets {
         }
 
         @Override
-        public DescribedPlace element() {
+        public DescribedLocation element() {
             return of(shapes.stream().flatMap(shape -> shape.items().stream()).toList());
         }
     }

@@ -1,7 +1,7 @@
 package dev.myriarch.cluster;
 
+import dev.myriarch.base.CriticalThread;
 import dev.myriarch.base.FailureLog;
-import dev.myriarch.base.Vital;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -43,7 +43,9 @@ final class JobLoop implements JobRunner.Started {
         this.thread =
                 Thread.ofVirtual()
                         .name("job-" + job.name())
-                        .start(Vital.work("the job " + job.name(), this::isStopped, this::loop));
+                        .start(
+                                CriticalThread.work(
+                                        "the job " + job.name(), this::isStopped, this::loop));
     }
 
     private void loop() {
@@ -115,7 +117,7 @@ final class JobLoop implements JobRunner.Started {
         } catch (InterruptedException e) {
             LOG.log(Level.DEBUG, "job {0} was interrupted", job.name());
         } catch (Exception | Error e) {
-            Vital.survive(e);
+            CriticalThread.survive(e);
             if (mayRun()) {
                 failures.warn("job " + job.name(), "failed", e);
             } else {

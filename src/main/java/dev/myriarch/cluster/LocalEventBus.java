@@ -1,6 +1,6 @@
 package dev.myriarch.cluster;
 
-import dev.myriarch.base.Vital;
+import dev.myriarch.base.CriticalThread;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class LocalEventBus implements EventBus, AutoCloseable {
                     Thread.ofVirtual()
                             .name("bus-" + name)
                             .start(
-                                    Vital.work(
+                                    CriticalThread.work(
                                             "the event bus for " + name,
                                             () -> closed,
                                             this::deliver));

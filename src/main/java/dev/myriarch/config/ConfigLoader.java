@@ -67,7 +67,7 @@ public final class ConfigLoader {
     private record Decoded(Config config, Decoding decoding) {}
 
     private Decoded decode(String yaml) {
-        Problems problems = new Problems();
+        SettingProblems problems = new SettingProblems();
         SettingsUpgrade upgrade = upgrade(yaml);
         upgrade.errors()
                 .forEach(note -> problems.add(note.name(), note.position(), note.message()));
@@ -112,7 +112,7 @@ public final class ConfigLoader {
      * name what does not exist here.
      */
     public DatabaseConfig loadDatabase(Optional<Path> file) {
-        Problems problems = new Problems();
+        SettingProblems problems = new SettingProblems();
         Environment environment = ServerEnvironment.of(variables);
         Decoding decoding = new Decoding(environment, problems);
         Section root =
@@ -125,7 +125,7 @@ public final class ConfigLoader {
 
     /** Every key with type, default of the production mode and variable, in the order of a file. */
     public static List<Setting> settings() {
-        Decoding decoding = new Decoding(ServerEnvironment.of(Map.of()), new Problems());
+        Decoding decoding = new Decoding(ServerEnvironment.of(Map.of()), new SettingProblems());
         Config.decode(Mode.PRODUCTION, Section.root(decoding, List.of()));
         return decoding.settings().stream().map(UnusedSettings::annotate).toList();
     }

@@ -22,7 +22,7 @@ final class ConsistencyRules {
 
     private ConsistencyRules() {}
 
-    static void check(Config config, Problems problems) {
+    static void check(Config config, SettingProblems problems) {
         checkServer(
                 config.server(),
                 !config.opamp().admission().clientCertHeader().isEmpty(),
@@ -53,7 +53,7 @@ final class ConsistencyRules {
                 "must be myre_ and 32 to 120 letters, digits, _ or -");
     }
 
-    private static void checkRetention(RetentionConfig retention, Problems problems) {
+    private static void checkRetention(RetentionConfig retention, SettingProblems problems) {
         Map<String, Duration> periods =
                 Map.of(
                         "agentEvents", retention.agentEvents(),
@@ -70,7 +70,8 @@ final class ConsistencyRules {
                                 "must be at least 1h, or 0 to keep the data for ever"));
     }
 
-    private static void checkServer(ServerConfig server, boolean forwarded, Problems problems) {
+    private static void checkServer(
+            ServerConfig server, boolean forwarded, SettingProblems problems) {
         ServerConfig.Tls tls = server.tls();
         problems.addIf(
                 tls.certFile().isPresent() != tls.keyFile().isPresent(),
@@ -93,7 +94,7 @@ final class ConsistencyRules {
         checkNetworks("server.trustedProxies", server.trustedProxies(), problems);
     }
 
-    private static void checkHa(HaConfig ha, Problems problems) {
+    private static void checkHa(HaConfig ha, SettingProblems problems) {
         problems.addIf(
                 !ha.replicaId().isEmpty() && !ha.replicaId().matches("[A-Za-z0-9._-]{1,128}"),
                 "ha.replicaId",
@@ -104,7 +105,7 @@ final class ConsistencyRules {
                 "must be at least twice ha.heartbeatInterval");
     }
 
-    private static void checkOpamp(Config config, Problems problems) {
+    private static void checkOpamp(Config config, SettingProblems problems) {
         OpampConfig opamp = config.opamp();
         problems.addIf(
                 !opamp.path().matches("/[A-Za-z0-9._~/-]*[A-Za-z0-9._~-]"),
@@ -144,7 +145,7 @@ final class ConsistencyRules {
     }
 
     private static void checkEnrollmentTokens(
-            List<OpampConfig.EnrollmentToken> tokens, Problems problems) {
+            List<OpampConfig.EnrollmentToken> tokens, SettingProblems problems) {
         Set<String> names = new HashSet<>();
         for (int at = 0; at < tokens.size(); at++) {
             OpampConfig.EnrollmentToken token = tokens.get(at);
@@ -172,7 +173,7 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkGitops(GitopsConfig gitops, Problems problems) {
+    private static void checkGitops(GitopsConfig gitops, SettingProblems problems) {
         GitopsConfig.Repository repository = gitops.repository();
         String url = repository.url();
         boolean ssh = url.startsWith("ssh://") || url.matches(SSH_SHORT_FORM);
@@ -215,7 +216,7 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkAuth(AuthConfig auth, Problems problems) {
+    private static void checkAuth(AuthConfig auth, SettingProblems problems) {
         problems.addIf(
                 auth.sessions().ttl().compareTo(auth.sessions().maxAge()) > 0,
                 "auth.sessionTtl",
@@ -232,7 +233,7 @@ final class ConsistencyRules {
         checkOidc(auth.oidc(), problems);
     }
 
-    private static void checkDevUsers(List<AuthConfig.DevUser> users, Problems problems) {
+    private static void checkDevUsers(List<AuthConfig.DevUser> users, SettingProblems problems) {
         Set<String> names = new HashSet<>();
         for (int at = 0; at < users.size(); at++) {
             AuthConfig.DevUser user = users.get(at);
@@ -243,7 +244,7 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkOidc(OidcConfig oidc, Problems problems) {
+    private static void checkOidc(OidcConfig oidc, SettingProblems problems) {
         if (!oidc.enabled()) {
             return;
         }
@@ -267,7 +268,7 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkUrls(Config config, Problems problems) {
+    private static void checkUrls(Config config, SettingProblems problems) {
         checkUrl("server.publicUrl", config.server().publicUrl(), problems);
         checkUrl("auth.oidc.issuerUrl", config.auth().oidc().client().issuerUrl(), problems);
         ArtifactsConfig artifacts = config.artifacts();
@@ -302,7 +303,7 @@ final class ConsistencyRules {
     }
 
     /** A URL without a path, which is what is compared with the endpoint of an updater. */
-    private static void checkBaseUrl(String path, String url, Problems problems) {
+    private static void checkBaseUrl(String path, String url, SettingProblems problems) {
         problems.addIf(url.isEmpty(), path, "must not have an empty entry");
         checkUrl(path, url, problems);
         try {
@@ -317,7 +318,7 @@ final class ConsistencyRules {
     }
 
     /** Empty is left to the rules of the setting. */
-    private static void checkUrl(String path, String url, Problems problems) {
+    private static void checkUrl(String path, String url, SettingProblems problems) {
         if (url.isEmpty()) {
             return;
         }
@@ -339,7 +340,8 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkNetworks(String path, List<String> networks, Problems problems) {
+    private static void checkNetworks(
+            String path, List<String> networks, SettingProblems problems) {
         for (String network : networks) {
             problems.addIf(
                     !isNetwork(network),
@@ -367,7 +369,7 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkSignals(TelemetryConfig.Otlp otlp, Problems problems) {
+    private static void checkSignals(TelemetryConfig.Otlp otlp, SettingProblems problems) {
         for (String signal : otlp.signals()) {
             problems.addIf(
                     !TelemetryConfig.SIGNALS.contains(signal),
@@ -381,7 +383,7 @@ final class ConsistencyRules {
                 "must name what is sent to telemetry.otlp.endpoint");
     }
 
-    private static void checkTimezone(String name, Problems problems) {
+    private static void checkTimezone(String name, SettingProblems problems) {
         try {
             ZoneId _ = ZoneId.of(name);
         } catch (DateTimeException e) {
@@ -390,7 +392,8 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkPlatforms(String path, List<String> platforms, Problems problems) {
+    private static void checkPlatforms(
+            String path, List<String> platforms, SettingProblems problems) {
         for (String platform : platforms) {
             problems.addIf(
                     !platform.matches("[a-z0-9]+/[a-z0-9]+"),
@@ -399,7 +402,7 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkChannels(NotificationsConfig notifications, Problems problems) {
+    private static void checkChannels(NotificationsConfig notifications, SettingProblems problems) {
         Set<String> names = new HashSet<>();
         for (int at = 0; at < notifications.channels().size(); at++) {
             NotificationsConfig.Channel channel = notifications.channels().get(at);

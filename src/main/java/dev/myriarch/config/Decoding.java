@@ -11,7 +11,7 @@ import java.util.Set;
 /** What the sections of one configuration share while it is decoded. Confined to one thread. */
 final class Decoding {
     private final Environment environment;
-    private final Problems problems;
+    private final SettingProblems problems;
     private final List<Setting> settings = new ArrayList<>();
     private final List<SecretFile> secretFiles = new ArrayList<>();
     private final List<SecretFile> files = new ArrayList<>();
@@ -19,7 +19,7 @@ final class Decoding {
     private final Map<String, Value> effective = new LinkedHashMap<>();
     private final Set<String> changed = new LinkedHashSet<>();
 
-    Decoding(Environment environment, Problems problems) {
+    Decoding(Environment environment, SettingProblems problems) {
         this.environment = environment;
         this.problems = problems;
     }
@@ -28,7 +28,7 @@ final class Decoding {
         return environment;
     }
 
-    Problems problems() {
+    SettingProblems problems() {
         return problems;
     }
 

@@ -92,7 +92,7 @@ final class Environment {
      * Reports variables below {@code prefix} that no setting has asked for, and those that are
      * there in two spellings.
      */
-    void reportUnknown(String prefix, Problems problems) {
+    void reportUnknown(String prefix, SettingProblems problems) {
         Set<String> plain = known.stream().map(Environment::plain).collect(Collectors.toSet());
         new TreeMap<>(spellings)
                 .forEach((key, names) -> {
@@ -126,7 +126,7 @@ final class Environment {
      * the variable is not set or empty. A second dollar before it keeps the text. Empty when a
      * variable is missing, which is a problem.
      */
-    Optional<String> expand(String text, String path, Problems problems) {
+    Optional<String> expand(String text, String path, SettingProblems problems) {
         Map<String, String> missing = new TreeMap<>();
         String expanded =
                 REFERENCE

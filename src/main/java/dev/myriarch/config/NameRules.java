@@ -14,7 +14,7 @@ final class NameRules {
 
     private NameRules() {}
 
-    static void check(Config config, Problems problems) {
+    static void check(Config config, SettingProblems problems) {
         checkExecutors(config.executors(), problems);
         OidcConfig.Roles roles = config.auth().oidc().roles();
         checkMembers("auth.oidc.roleMapping", roles.groups(), problems);
@@ -22,7 +22,7 @@ final class NameRules {
         checkSigner(config.artifacts().verify().certificateIdentityRegexp(), problems);
     }
 
-    private static void checkExecutors(ExecutorsConfig executors, Problems problems) {
+    private static void checkExecutors(ExecutorsConfig executors, SettingProblems problems) {
         checkHosts("executors.allowedWebhookHosts", executors.allowedWebhookHosts(), problems);
         ExecutorsConfig.Secrets secrets = executors.secrets();
         secrets.envHosts()
@@ -39,7 +39,7 @@ final class NameRules {
                                 problems));
     }
 
-    private static void checkHosts(String path, List<String> hosts, Problems problems) {
+    private static void checkHosts(String path, List<String> hosts, SettingProblems problems) {
         for (String host : hosts) {
             problems.addIf(
                     !host.strip().matches(HOST),
@@ -49,18 +49,19 @@ final class NameRules {
         }
     }
 
-    private static void checkMembers(String path, OidcConfig.Members members, Problems problems) {
+    private static void checkMembers(
+            String path, OidcConfig.Members members, SettingProblems problems) {
         checkNames(path + ".admin", members.admin(), problems);
         checkNames(path + ".operator", members.operator(), problems);
         checkNames(path + ".viewer", members.viewer(), problems);
     }
 
-    private static void checkNames(String path, List<String> names, Problems problems) {
+    private static void checkNames(String path, List<String> names, SettingProblems problems) {
         problems.addIf(
                 names.stream().anyMatch(String::isBlank), path, "must not have an empty entry");
     }
 
-    private static void checkSigner(String pattern, Problems problems) {
+    private static void checkSigner(String pattern, SettingProblems problems) {
         String path = "artifacts.verify.certificateIdentityRegexp";
         try {
             Pattern _ = Pattern.compile(pattern);

@@ -6,7 +6,7 @@ import java.util.Locale;
 final class ProductionRules {
     private ProductionRules() {}
 
-    static void check(Config config, Problems problems) {
+    static void check(Config config, SettingProblems problems) {
         checkServer(config.server(), problems);
         problems.addIf(
                 config.database().dsn().isEmpty() && config.database().dsnFile().isEmpty(),
@@ -22,7 +22,7 @@ final class ProductionRules {
                 "must be empty: hosts would run unsigned code as root; a server in production gives them the installer of its own release");
     }
 
-    private static void checkServer(ServerConfig server, Problems problems) {
+    private static void checkServer(ServerConfig server, SettingProblems problems) {
         if (server.publicUrl().isEmpty()) {
             problems.add("server.publicUrl", "must be set to the https URL of this server");
         } else {
@@ -39,14 +39,14 @@ final class ProductionRules {
                         + " proxy in front ends TLS");
     }
 
-    private static void checkGitops(GitopsConfig gitops, Problems problems) {
+    private static void checkGitops(GitopsConfig gitops, SettingProblems problems) {
         problems.addIf(
                 gitops.enabled() && gitops.repository().url().isEmpty(),
                 "gitops.repoUrl",
                 "must be set: https://…, ssh://…, git@host:path, or dir:<path>");
     }
 
-    private static void checkLogin(AuthConfig auth, Problems problems) {
+    private static void checkLogin(AuthConfig auth, SettingProblems problems) {
         problems.addIf(
                 auth.devLogin().enabled(),
                 "auth.devLogin.enabled",
@@ -65,7 +65,7 @@ final class ProductionRules {
                 "nobody could sign in: enable oidc or bootstrapAdmin");
     }
 
-    private static void checkAgents(OpampConfig opamp, Problems problems) {
+    private static void checkAgents(OpampConfig opamp, SettingProblems problems) {
         OpampConfig.Admission admission = opamp.admission();
         problems.addIf(
                 !admission.requireEnrollmentToken() && !admission.requireClientCert(),
@@ -78,7 +78,7 @@ final class ProductionRules {
                 "needs opamp.allowUnboundedCompression: compressing secrets together with untrusted text can reveal them by length");
     }
 
-    private static void checkDownloads(ArtifactsConfig artifacts, Problems problems) {
+    private static void checkDownloads(ArtifactsConfig artifacts, SettingProblems problems) {
         problems.addIf(
                 isPlain(artifacts.source().baseUrl()) && !artifacts.source().allowInsecure(),
                 "artifacts.sourceBaseUrl",

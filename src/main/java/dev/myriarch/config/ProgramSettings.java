@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param rules between settings
  */
 public record ProgramSettings<T>(
-        String prefix, Function<Section, T> decoder, BiConsumer<T, Problems> rules) {
+        String prefix, Function<Section, T> decoder, BiConsumer<T, SettingProblems> rules) {
     /**
      * What was read.
      *
@@ -44,7 +44,7 @@ public record ProgramSettings<T>(
 
     /** As {@link #load}, for the text of a file. */
     public Loaded<T> parse(String yaml, Map<String, String> variables) {
-        Problems problems = new Problems();
+        SettingProblems problems = new SettingProblems();
         Environment environment = new Environment(prefix, List.of(), variables);
         Decoding decoding = new Decoding(environment, problems);
         List<MappingNode> layers = SettingsYaml.parse(yaml).map(List::of).orElse(List.of());
@@ -60,7 +60,7 @@ public record ProgramSettings<T>(
     /** Every key with type, default and variable, in the order of a file. */
     public List<Setting> settings() {
         Decoding decoding =
-                new Decoding(new Environment(prefix, List.of(), Map.of()), new Problems());
+                new Decoding(new Environment(prefix, List.of(), Map.of()), new SettingProblems());
         T _ = decoder.apply(Section.root(decoding, List.of()));
         return List.copyOf(decoding.settings());
     }

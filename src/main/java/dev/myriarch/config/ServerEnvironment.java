@@ -39,6 +39,6 @@ record ServerEnvironment(Environment environment) implements SettingsUpgrade.Var
 
     @Override
     public Optional<String> resolve(String text) {
-        return environment.expand(text, "", new Problems());
+        return environment.expand(text, "", new SettingProblems());
     }
 }

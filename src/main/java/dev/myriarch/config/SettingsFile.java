@@ -24,7 +24,7 @@ public final class SettingsFile {
 
     /** As {@link #read}, for the text of a file. */
     public static <T> T parse(String yaml, Function<Section, T> decoder) {
-        Problems problems = new Problems();
+        SettingProblems problems = new SettingProblems();
         Decoding decoding = new Decoding(new Environment("", List.of(), Map.of()), problems);
         List<MappingNode> layers = SettingsYaml.parse(yaml).map(List::of).orElse(List.of());
         Section root = Section.rootWithoutVariables(decoding, layers);

@@ -46,7 +46,7 @@ final class UnusedSettings {
     /**
      * @param changed settings that are not at their default
      */
-    static void check(Set<String> changed, Problems problems) {
+    static void check(Set<String> changed, SettingProblems problems) {
         for (String path : changed) {
             if (!problems.isNamed(path)) {
                 reason(path)

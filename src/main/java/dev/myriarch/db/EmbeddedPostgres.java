@@ -27,12 +27,13 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration STEP = Duration.ofMillis(5);
 
-    private final ServerFolder folder;
-    private final ServerProcess process;
+    private final PostgresDirectory directory;
+    private final PostgresProcess process;
     private final DatabaseUrl url;
 
-    private EmbeddedPostgres(ServerFolder folder, ServerProcess process, DatabaseUrl url) {
-        this.folder = folder;
+    private EmbeddedPostgres(
+            PostgresDirectory directory, PostgresProcess process, DatabaseUrl url) {
+        this.directory = directory;
         this.process = process;
         this.url = url;
     }
@@ -53,7 +54,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     /** Starts a server with fresh data that are deleted at the end. */
     public static EmbeddedPostgres ephemeral(Map<String, String> environment, int port) {
         requirePosix();
-        return start(Kind.EPHEMERAL, ServerFolder.newEphemeral(), environment, port);
+        return start(Kind.EPHEMERAL, PostgresDirectory.newEphemeral(), environment, port);
     }
 
     private static void requirePosix() {
@@ -72,15 +73,15 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private static EmbeddedPostgres start(
             Kind kind, Path path, Map<String, String> environment, int port) {
         LocalUser user = LocalUser.detect();
-        ServerFolder folder = ServerFolder.open(path, user, kind == Kind.EPHEMERAL);
+        PostgresDirectory directory = PostgresDirectory.open(path, user, kind == Kind.EPHEMERAL);
         boolean started = false;
         try {
             PostgresBinaries binaries =
                     PostgresBinaries.find(
-                            environment, cacheFolder(environment), folder.dataVersion(), user);
-            Secret password = folder.initialize(binaries);
-            folder.awaitEndOfFormerServer();
-            EmbeddedPostgres server = launch(kind, folder, binaries, user, password, port);
+                            environment, cacheFolder(environment), directory.dataVersion(), user);
+            Secret password = directory.initialize(binaries);
+            directory.awaitEndOfFormerServer();
+            EmbeddedPostgres server = launch(kind, directory, binaries, user, password, port);
             started = true;
             return server;
         } catch (IOException e) {
@@ -88,7 +89,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                     "cannot prepare the data folder %s: %s".formatted(path, e), e);
         } finally {
             if (!started) {
-                folder.close();
+                directory.close();
             }
         }
     }
@@ -107,7 +108,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     private static EmbeddedPostgres launch(
             Kind kind,
-            ServerFolder folder,
+            PostgresDirectory directory,
             PostgresBinaries binaries,
             LocalUser user,
             Secret password,
@@ -115,12 +116,12 @@ public final class EmbeddedPostgres implements AutoCloseable {
             throws IOException {
         for (int attempt = 1; ; attempt++) {
             int port = wantedPort == 0 ? freePort() : wantedPort;
-            ServerProcess process =
-                    ServerProcess.start(
-                            user.wrap(command(kind, folder, binaries, port)), folder.log());
+            PostgresProcess process =
+                    PostgresProcess.start(
+                            user.wrap(command(kind, directory, binaries, port)), directory.log());
             boolean ready = false;
             try {
-                ready = awaitReady(process, folder);
+                ready = awaitReady(process, directory);
             } finally {
                 if (!ready) {
                     process.close();
@@ -134,15 +135,15 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "PostgreSQL {0} runs on port {1,number,#}",
                         binaries.majorVersion(),
                         port);
-                return new EmbeddedPostgres(folder, process, url);
+                return new EmbeddedPostgres(directory, process, url);
             }
-            String tail = ServerProcess.tail(folder.log());
+            String tail = PostgresProcess.tail(directory.log());
             if (wantedPort != 0
                     || attempt == PORT_ATTEMPTS
                     || !tail.contains("Address already in use")) {
                 throw new EmbeddedPostgresException(
                         "PostgreSQL did not start on %s; the end of its log: %s"
-                                .formatted(folder.data(), tail));
+                                .formatted(directory.data(), tail));
             }
         }
     }
@@ -154,10 +155,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private static List<String> command(
-            Kind kind, ServerFolder folder, PostgresBinaries binaries, int port) {
+            Kind kind, PostgresDirectory directory, PostgresBinaries binaries, int port) {
         List<String> command = new ArrayList<>();
         command.add(binaries.program("postgres").toString());
-        command.addAll(List.of("-D", folder.data().toString(), "-p", Integer.toString(port)));
+        command.addAll(List.of("-D", directory.data().toString(), "-p", Integer.toString(port)));
         List<String> settings = new ArrayList<>();
         settings.addAll(
                 List.of(
@@ -183,10 +184,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /** False when the server ended before it was ready. */
-    private static boolean awaitReady(ServerProcess process, ServerFolder folder)
+    private static boolean awaitReady(PostgresProcess process, PostgresDirectory directory)
             throws IOException {
         long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (!folder.isServerReady()) {
+        while (!directory.isServerReady()) {
             if (!process.isRunning()) {
                 return false;
             }
@@ -195,8 +196,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "PostgreSQL was not ready within %d s on %s; the end of its log: %s"
                                 .formatted(
                                         START_LIMIT.toSeconds(),
-                                        folder.data(),
-                                        ServerProcess.tail(folder.log())));
+                                        directory.data(),
+                                        PostgresProcess.tail(directory.log())));
             }
             if (Thread.currentThread().isInterrupted()) {
                 throw new EmbeddedPostgresException("interrupted while PostgreSQL was starting");
@@ -244,6 +245,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
     @Override
     public void close() {
         process.close();
-        folder.close();
+        directory.close();
     }
 }

@@ -1,6 +1,6 @@
 package dev.myriarch.db;
 
-import dev.myriarch.files.Trees;
+import dev.myriarch.files.FileTrees;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -144,7 +144,8 @@ record PostgresBinaries(Path folder, int majorVersion) {
         if (!Files.isExecutable(postgres) || !Files.isExecutable(folder.resolve("initdb"))) {
             return Optional.empty();
         }
-        Matcher version = VERSION.matcher(ServerProcess.output(List.of(postgres.toString(), "-V")));
+        Matcher version =
+                VERSION.matcher(PostgresProcess.output(List.of(postgres.toString(), "-V")));
         return version.find()
                 ? Optional.of(new PostgresBinaries(folder, Integer.parseInt(version.group(1))))
                 : Optional.empty();
@@ -193,7 +194,7 @@ record PostgresBinaries(Path folder, int majorVersion) {
     }
 
     private static void unpack(Path archive, Path fresh, Path target) throws IOException {
-        Trees.delete(fresh);
+        FileTrees.delete(fresh);
         Files.createDirectories(fresh);
         try (InputStream file = new BufferedInputStream(Files.newInputStream(archive))) {
             if (archive.toString().endsWith(".jar")) {
@@ -217,7 +218,7 @@ record PostgresBinaries(Path folder, int majorVersion) {
     }
 
     private static void unpackXz(InputStream compressed, Path folder) throws IOException {
-        TarReader.unpack(new BufferedInputStream(Xz.decompress(compressed)), folder);
+        TarExtractor.unpack(new BufferedInputStream(Xz.decompress(compressed)), folder);
     }
 
     /**

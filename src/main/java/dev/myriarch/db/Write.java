@@ -20,7 +20,7 @@ public sealed interface Write {
         }
     }
 
-    /** Runs once for the rows of all callers; made by {@link GivenRow#in}. */
+    /** Runs once for the rows of all callers; made by {@link BatchRow#in}. */
     record Shared(String sql, UUID id, String row) implements Write {
         @Override
         public int run(Jdbc jdbc) {

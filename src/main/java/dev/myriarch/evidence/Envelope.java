@@ -73,10 +73,11 @@ public final class Envelope {
      *
      * @throws EvidenceException which says what is wrong
      */
-    public static Value.Mapping open(byte[] file, String predicateType, List<CheckingKey> trusted) {
+    public static Value.Mapping open(
+            byte[] file, String predicateType, List<VerificationKey> trusted) {
         Value envelope = read(file, "the file");
         String keyId = text(envelope, "signatures", "keyid");
-        CheckingKey key =
+        VerificationKey key =
                 trusted.stream()
                         .filter(each -> each.id().equals(keyId))
                         .findFirst()

@@ -20,9 +20,9 @@ public final class SigningKey {
     static final String ALGORITHM = "Ed25519";
 
     private final PrivateKey secret;
-    private final CheckingKey checking;
+    private final VerificationKey checking;
 
-    private SigningKey(PrivateKey secret, CheckingKey checking) {
+    private SigningKey(PrivateKey secret, VerificationKey checking) {
         this.secret = secret;
         this.checking = checking;
     }
@@ -31,7 +31,7 @@ public final class SigningKey {
     public static SigningKey create() {
         try {
             KeyPair pair = KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair();
-            return new SigningKey(pair.getPrivate(), new CheckingKey(pair.getPublic()));
+            return new SigningKey(pair.getPrivate(), new VerificationKey(pair.getPublic()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has Ed25519", e);
         }
@@ -63,11 +63,12 @@ public final class SigningKey {
     }
 
     /** The JDK makes a public key only together with a private one, from 32 random bytes. */
-    private static CheckingKey publicHalf(EdECPrivateKey secret) throws GeneralSecurityException {
+    private static VerificationKey publicHalf(EdECPrivateKey secret)
+            throws GeneralSecurityException {
         byte[] seed = secret.getBytes().orElseThrow();
         KeyPairGenerator pairs = KeyPairGenerator.getInstance(ALGORITHM);
         pairs.initialize(NamedParameterSpec.ED25519, new Known(seed));
-        return new CheckingKey(pairs.generateKeyPair().getPublic());
+        return new VerificationKey(pairs.generateKeyPair().getPublic());
     }
 
     /** Gives these bytes in place of random ones. */
@@ -103,7 +104,7 @@ public final class SigningKey {
     }
 
     /** The public key, with which signatures are checked. */
-    public CheckingKey checking() {
+    public VerificationKey checking() {
         return checking;
     }
 

@@ -49,7 +49,7 @@ public final class SigningKeys {
                     ring.objects("published").stream()
                             .map(each ->
                                     new Published(
-                                            CheckingKey.readAll(each.text("key")).getFirst(),
+                                            VerificationKey.readAll(each.text("key")).getFirst(),
                                             Instant.parse(each.text("since"))))
                             .toList();
             return new Ring(
@@ -81,7 +81,7 @@ public final class SigningKeys {
         }
 
         /** The private half of the key before is gone for ever. */
-        Ring with(CheckingKey key, Optional<SigningKey> stored, Instant now) {
+        Ring with(VerificationKey key, Optional<SigningKey> stored, Instant now) {
             List<Published> all = new ArrayList<>();
             all.add(new Published(key, now));
             published.stream().filter(each -> !each.key().equals(key)).forEach(all::add);
@@ -89,7 +89,7 @@ public final class SigningKeys {
         }
     }
 
-    private record Published(CheckingKey key, Instant since) {}
+    private record Published(VerificationKey key, Instant since) {}
 
     private byte[] stored() {
         return store.findOrCreate(KEY, () -> next(new Ring(Optional.empty(), List.of())).write());
@@ -139,7 +139,7 @@ public final class SigningKeys {
      *
      * @throws EvidenceException when the servers sign with a key of their settings
      */
-    public CheckingKey rotate() {
+    public VerificationKey rotate() {
         if (own.isPresent() || Ring.read(stored()).stored().isEmpty()) {
             throw new EvidenceException(
                     "the key is in the file of trust.signingKeyFile: put another one there and"

@@ -5,8 +5,8 @@ import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.gitops.Executor.Awx;
 import dev.myriarch.json.Json;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.rollout.EngineEvent.Answer;
 import java.math.BigInteger;
 import java.net.URI;
@@ -49,10 +49,10 @@ final class AwxLauncher implements Launcher {
     private static final int NAMES = 20;
 
     private final Awx awx;
-    private final PatientCaller caller;
+    private final RetryingCaller caller;
     private final Secret token;
 
-    AwxLauncher(Awx awx, PatientCaller caller, Secret token) {
+    AwxLauncher(Awx awx, RetryingCaller caller, Secret token) {
         this.awx = awx;
         this.caller = caller;
         this.token = token;
@@ -117,18 +117,19 @@ final class AwxLauncher implements Launcher {
         Set<String> groups = new HashSet<>();
         for (int from = 0; from < all.size(); from += NAMES) {
             List<String> some = all.subList(from, Math.min(from + NAMES, all.size()));
-            HttpAnswer answer =
+            OutboundResponse response =
                     ask(
                             address(
                                     "inventories/%s/groups/?page_size=%d&name__in=%s"
                                             .formatted(inventory, NAMES, String.join(",", some))));
-            if (!Answers.isSuccess(answer)) {
+            if (!ExecutorResponses.isSuccess(response)) {
                 throw new LaunchException(
                         "cannot list the groups in AWX inventory %s (status %d); give the token's user read access to it"
-                                .formatted(inventory, answer.status()));
+                                .formatted(inventory, response.status()));
             }
-            Answers.list(Answers.fields(answer), "results")
-                    .forEach(group -> groups.add(Answers.text(group.entriesOrEmpty(), "name")));
+            ExecutorResponses.list(ExecutorResponses.fields(response), "results")
+                    .forEach(group ->
+                            groups.add(ExecutorResponses.text(group.entriesOrEmpty(), "name")));
         }
         return groups;
     }
@@ -149,22 +150,22 @@ final class AwxLauncher implements Launcher {
     }
 
     private String job(Batch batch, Map<AgentId, String> hosts) throws InterruptedException {
-        HttpAnswer answer;
+        OutboundResponse response;
         try {
-            answer = launch(batch, hosts);
+            response = launch(batch, hosts);
         } catch (LaunchException e) {
             // Perhaps only the answer was lost.
             return find(batch).values().stream().findFirst().orElseThrow(() -> e);
         }
-        return Answers.isSuccess(answer)
-                ? launched(answer)
-                : find(batch).values().stream().findFirst().orElseThrow(() -> refused(answer));
+        return ExecutorResponses.isSuccess(response)
+                ? launched(response)
+                : find(batch).values().stream().findFirst().orElseThrow(() -> refused(response));
     }
 
     private Map<String, Value> checkedTemplate() throws InterruptedException {
-        Map<String, Value> template = Answers.fields(get(template("")));
+        Map<String, Value> template = ExecutorResponses.fields(get(template("")));
         for (String prompt : new String[] {"ask_limit_on_launch", "ask_variables_on_launch"}) {
-            if (!Answers.flag(template, prompt)) {
+            if (!ExecutorResponses.flag(template, prompt)) {
                 throw new LaunchException(
                         "the AWX job template %d has %s off; enable \"prompt on launch\" for limit and variables"
                                 .formatted(awx.jobTemplateId(), prompt));
@@ -175,13 +176,13 @@ final class AwxLauncher implements Launcher {
 
     /** The newest job of each update that has one; variables name the updates of a job. */
     private Map<AgentId, String> find(Batch batch) throws InterruptedException {
-        HttpAnswer recent = get(template("jobs/?order_by=-id&page_size=" + RECENT));
+        OutboundResponse recent = get(template("jobs/?order_by=-id&page_size=" + RECENT));
         Map<AgentId, String> jobs = new HashMap<>();
-        for (Value each : Answers.list(Answers.fields(recent), "results")) {
+        for (Value each : ExecutorResponses.list(ExecutorResponses.fields(recent), "results")) {
             Map<String, Value> job = each.entriesOrEmpty();
             Optional<String> id = id(job, "id");
-            if (id.isPresent() && !ENDED.contains(Answers.text(job, "status"))) {
-                String variables = Answers.text(job, "extra_vars");
+            if (id.isPresent() && !ENDED.contains(ExecutorResponses.text(job, "status"))) {
+                String variables = ExecutorResponses.text(job, "extra_vars");
                 batch.updates().stream()
                         .filter(update -> variables.contains(batch.id(update).toString()))
                         .forEach(update -> jobs.putIfAbsent(update.agent(), id.get()));
@@ -190,7 +191,7 @@ final class AwxLauncher implements Launcher {
         return jobs;
     }
 
-    private HttpAnswer launch(Batch batch, Map<AgentId, String> hosts) {
+    private OutboundResponse launch(Batch batch, Map<AgentId, String> hosts) {
         Map<String, Value> variables =
                 new LinkedHashMap<>(
                         ExtraVariables.of(awx.extraVariables(), batch, hosts.values()).entries());
@@ -202,8 +203,8 @@ final class AwxLauncher implements Launcher {
     }
 
     /** The job, unless it would run on other hosts than it is to. */
-    private String launched(HttpAnswer answer) {
-        Map<String, Value> job = Answers.fields(answer);
+    private String launched(OutboundResponse response) {
+        Map<String, Value> job = ExecutorResponses.fields(response);
         String id =
                 id(job, "job")
                         .or(() -> id(job, "id"))
@@ -243,21 +244,21 @@ final class AwxLauncher implements Launcher {
         caller.once(limit -> call("POST", address("jobs/" + job + "/cancel/"), Map.of(), limit));
     }
 
-    private HttpAnswer ask(URI address) throws InterruptedException {
+    private OutboundResponse ask(URI address) throws InterruptedException {
         return caller.call(address, limit -> call("GET", address, Map.of(), limit));
     }
 
-    private HttpAnswer get(URI address) throws InterruptedException {
-        HttpAnswer answer = ask(address);
-        if (!Answers.isSuccess(answer)) {
-            throw refused(answer);
+    private OutboundResponse get(URI address) throws InterruptedException {
+        OutboundResponse response = ask(address);
+        if (!ExecutorResponses.isSuccess(response)) {
+            throw refused(response);
         }
-        return answer;
+        return response;
     }
 
-    private LaunchException refused(HttpAnswer answer) {
+    private LaunchException refused(OutboundResponse response) {
         return new LaunchException(
-                "AWX refused the request with status %d".formatted(answer.status()));
+                "AWX refused the request with status %d".formatted(response.status()));
     }
 
     private URI template(String path) {

@@ -4,9 +4,9 @@ import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.Effect;
+import dev.myriarch.rollout.EffectDispatcher;
 import dev.myriarch.rollout.EngineEvent.Answer;
 import dev.myriarch.rollout.EngineEvent.ExecutorAnswered;
-import dev.myriarch.rollout.Outside;
 import dev.myriarch.rollout.Rollout;
 import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutStatus;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * Answers go back to the rollout as they come. Keeps no state: the next leader asks again, and the
  * executor recognizes updates by their identity. Thread-safe.
  */
-public final class ExecutorCalls implements Outside, AutoCloseable {
+public final class ExecutorCalls implements EffectDispatcher, AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.executor");
 
     /** However many a launcher would take: their agents are in memory at the same time. */

@@ -3,9 +3,9 @@ package dev.myriarch.executor;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonException;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
 import dev.myriarch.outbound.OutboundException;
+import dev.myriarch.outbound.OutboundResponse;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ final class ForgeCalls {
 
     private final String api;
     private final Supplier<Map<String, String>> headers;
-    private final Caller caller;
+    private final ExecutorHttp caller;
     private final Duration limit;
     private final InstantSource clock;
 
@@ -50,7 +50,7 @@ final class ForgeCalls {
     ForgeCalls(
             String api,
             Supplier<Map<String, String>> headers,
-            Caller caller,
+            ExecutorHttp caller,
             Duration limit,
             InstantSource clock) {
         this.api = api.replaceAll("/+$", "");
@@ -62,8 +62,8 @@ final class ForgeCalls {
 
     /** What is at a path; empty when nothing is there. */
     Optional<Value> find(String path) {
-        HttpAnswer answer = send("GET", path, Map.of());
-        return answer.status() == 404 ? Optional.empty() : Optional.of(value(answer, path));
+        OutboundResponse response = send("GET", path, Map.of());
+        return response.status() == 404 ? Optional.empty() : Optional.of(value(response, path));
     }
 
     /** Asks for a change that has to succeed. */
@@ -76,18 +76,18 @@ final class ForgeCalls {
         send(method, path, body);
     }
 
-    private Value value(HttpAnswer answer, String path) {
-        if (!Answers.isSuccess(answer)) {
-            throw refused(answer, path);
+    private Value value(OutboundResponse response, String path) {
+        if (!ExecutorResponses.isSuccess(response)) {
+            throw refused(response, path);
         }
         try {
-            return answer.body().length == 0 ? Value.emptyMapping() : Json.read(answer.body());
+            return response.body().length == 0 ? Value.emptyMapping() : Json.read(response.body());
         } catch (JsonException e) {
             throw new LaunchException(host() + " did not return valid JSON", e);
         }
     }
 
-    private HttpAnswer send(String method, String path, Map<String, Value> body) {
+    private OutboundResponse send(String method, String path, Map<String, Value> body) {
         byte[] bytes =
                 body.isEmpty()
                         ? new byte[0]
@@ -96,9 +96,9 @@ final class ForgeCalls {
         if (bytes.length > 0) {
             all.put("Content-Type", "application/json");
         }
-        HttpAnswer answer;
+        OutboundResponse response;
         try {
-            answer =
+            response =
                     caller.send(
                             new HttpCall(
                                     method,
@@ -112,18 +112,18 @@ final class ForgeCalls {
                 case UNREACHABLE, TIMEOUT, BROKEN -> busy(e.getMessage(), PAUSE);
             };
         }
-        Optional<Duration> pause = pause(answer);
+        Optional<Duration> pause = pause(response);
         if (pause.isPresent()) {
-            boolean isLimit = answer.status() == 403 || answer.status() == 429;
+            boolean isLimit = response.status() == 403 || response.status() == 429;
             throw busy(
                     "%s returned %d and is %s"
                             .formatted(
                                     host(),
-                                    answer.status(),
+                                    response.status(),
                                     isLimit ? "rate limiting requests" : "temporarily unavailable"),
                     pause.get());
         }
-        return answer;
+        return response;
     }
 
     private ForgeBusyException busy(String text, Duration pause) {
@@ -131,21 +131,21 @@ final class ForgeCalls {
     }
 
     /** How long to wait before retrying after a temporary refusal; empty if the answer is final. */
-    private Optional<Duration> pause(HttpAnswer answer) {
-        int status = answer.status();
+    private Optional<Duration> pause(OutboundResponse response) {
+        int status = response.status();
         Optional<Duration> told =
-                number(answer, "Retry-After")
+                number(response, "Retry-After")
                         .map(Duration::ofSeconds)
                         .or(() ->
-                                number(answer, "X-RateLimit-Remaining")
-                                        .or(() -> number(answer, "RateLimit-Remaining"))
+                                number(response, "X-RateLimit-Remaining")
+                                        .or(() -> number(response, "RateLimit-Remaining"))
                                         .filter(left -> left == 0)
-                                        .map(_ -> untilReset(answer)));
+                                        .map(_ -> untilReset(response)));
         boolean isLimit =
                 status == 429
                         || (status == 403
-                                && (told.isPresent() || told(answer).contains("rate limit")));
-        boolean isRace = status == 409 && RACE.matcher(told(answer)).find();
+                                && (told.isPresent() || told(response).contains("rate limit")));
+        boolean isRace = status == 409 && RACE.matcher(told(response)).find();
         if (!isLimit && status != 408 && !isRace && status < 500) {
             return Optional.empty();
         }
@@ -156,43 +156,43 @@ final class ForgeCalls {
                         : pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause);
     }
 
-    private Duration untilReset(HttpAnswer answer) {
-        return number(answer, "X-RateLimit-Reset")
-                .or(() -> number(answer, "RateLimit-Reset"))
+    private Duration untilReset(OutboundResponse response) {
+        return number(response, "X-RateLimit-Reset")
+                .or(() -> number(response, "RateLimit-Reset"))
                 .map(second -> Duration.between(clock.instant(), Instant.ofEpochSecond(second)))
                 .orElse(PAUSE);
     }
 
-    private static Optional<Long> number(HttpAnswer answer, String header) {
-        return answer.header(header)
+    private static Optional<Long> number(OutboundResponse response, String header) {
+        return response.header(header)
                 .filter(text -> text.matches("[0-9]{1,10}"))
                 .map(Long::parseLong);
     }
 
-    private LaunchException refused(HttpAnswer answer, String address) {
+    private LaunchException refused(OutboundResponse response, String address) {
         String path = address.replaceFirst("\\?.*", "");
         return new LaunchException(
-                switch (answer.status()) {
+                switch (response.status()) {
                     case 401 -> host() + " rejected the token";
                     case 403 ->
                             "the token lacks permission: %s refused %s%s"
-                                    .formatted(host(), path, told(answer));
+                                    .formatted(host(), path, told(response));
                     case 404 -> "%s has no %s, or the token cannot see it".formatted(host(), path);
                     default ->
                             "%s refused %s with status %d%s"
-                                    .formatted(host(), path, answer.status(), told(answer));
+                                    .formatted(host(), path, response.status(), told(response));
                 });
     }
 
     /** What the forge says, in the form of either, without the token that it was sent. */
-    private String told(HttpAnswer answer) {
-        Map<String, Value> fields = Answers.fields(answer);
-        StringBuilder text = new StringBuilder(Answers.text(fields, "message"));
-        for (Value each : Answers.list(fields, "message")) {
+    private String told(OutboundResponse response) {
+        Map<String, Value> fields = ExecutorResponses.fields(response);
+        StringBuilder text = new StringBuilder(ExecutorResponses.text(fields, "message"));
+        for (Value each : ExecutorResponses.list(fields, "message")) {
             text.append(each instanceof Value.Text(String line) ? line : "");
         }
-        for (Value each : Answers.list(fields, "errors")) {
-            String more = Answers.text(each.entriesOrEmpty(), "message");
+        for (Value each : ExecutorResponses.list(fields, "errors")) {
+            String more = ExecutorResponses.text(each.entriesOrEmpty(), "message");
             text.append(more.isEmpty() ? "" : "; " + more);
         }
         String plain = text.toString();

@@ -75,7 +75,7 @@ final class GithubApps {
                         "POST",
                         "/app/installations/%s/access_tokens".formatted(id),
                         Map.of("repositories", Value.ofTexts(List.of(name))));
-        Secret token = new Secret(Answers.text(given, "token"));
+        Secret token = new Secret(ExecutorResponses.text(given, "token"));
         tokens.put(at, new Token(token, now.plus(LIFE)));
         return token;
     }

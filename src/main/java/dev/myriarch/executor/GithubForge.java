@@ -41,14 +41,14 @@ final class GithubForge implements Forge {
     public Optional<String> head(String branch) {
         return calls.find(repository + "/git/ref/heads/" + encodedPath(branch))
                 .map(ref -> ref.at("object").entriesOrEmpty())
-                .map(commit -> Answers.text(commit, "sha"));
+                .map(commit -> ExecutorResponses.text(commit, "sha"));
     }
 
     @Override
     public List<String> branches(String prefix) {
         return calls.find(repository + "/git/matching-refs/heads/" + encodedPath(prefix)).stream()
                 .flatMap(found -> found.elementsOrEmpty().stream())
-                .map(ref -> Answers.text(ref.entriesOrEmpty(), "ref"))
+                .map(ref -> ExecutorResponses.text(ref.entriesOrEmpty(), "ref"))
                 .filter(ref -> ref.startsWith("refs/heads/" + prefix))
                 .map(ref -> ref.substring("refs/heads/".length()))
                 .toList();
@@ -76,11 +76,12 @@ final class GithubForge implements Forge {
                                 new LaunchException(
                                         "the branch %s has no file %s".formatted(branch, file)));
         // Links and files of more than a mebibyte have no content here.
-        if (!Answers.text(found, "type").equals("file")
-                || !Answers.text(found, "encoding").equals("base64")) {
+        if (!ExecutorResponses.text(found, "type").equals("file")
+                || !ExecutorResponses.text(found, "encoding").equals("base64")) {
             throw new LaunchException(file + " is not a regular file of at most 1 MiB");
         }
-        return new Content(Answers.content(found, file), Answers.text(found, "sha"));
+        return new Content(
+                ExecutorResponses.content(found, file), ExecutorResponses.text(found, "sha"));
     }
 
     @Override
@@ -108,7 +109,7 @@ final class GithubForge implements Forge {
                 .flatMap(found -> found.elementsOrEmpty().stream())
                 .map(Value::entriesOrEmpty)
                 .filter(found ->
-                        Answers.text(
+                        ExecutorResponses.text(
                                         found.getOrDefault("head", Value.ofNull()).entriesOrEmpty(),
                                         "ref")
                                 .equals(branch))
@@ -117,16 +118,16 @@ final class GithubForge implements Forge {
     }
 
     private static MergeRequest request(String branch, Map<String, Value> fields) {
-        boolean isOpen = Answers.text(fields, "state").equals("open");
-        boolean isMerged = !Answers.text(fields, "merged_at").isEmpty();
+        boolean isOpen = ExecutorResponses.text(fields, "state").equals("open");
+        boolean isMerged = !ExecutorResponses.text(fields, "merged_at").isEmpty();
         return new MergeRequest(
                 fields.get("number") instanceof Value.Int(BigInteger number)
                         ? number.longValue()
                         : 0,
                 branch,
                 isOpen ? State.OPEN : isMerged ? State.MERGED : State.CLOSED,
-                Answers.link(fields, "html_url").orElse("the request from " + branch),
-                Answers.text(fields, "body"));
+                ExecutorResponses.link(fields, "html_url").orElse("the request from " + branch),
+                ExecutorResponses.text(fields, "body"));
     }
 
     @Override

@@ -33,7 +33,7 @@ final class GitlabForge implements Forge {
     public Optional<String> head(String branch) {
         return calls.find(project + "/repository/branches/" + encoded(branch))
                 .map(found -> found.at("commit").entriesOrEmpty())
-                .map(commit -> Answers.text(commit, "id"));
+                .map(commit -> ExecutorResponses.text(commit, "id"));
     }
 
     @Override
@@ -41,7 +41,7 @@ final class GitlabForge implements Forge {
         String query = "/repository/branches?per_page=100&search=" + encoded("^" + prefix);
         return calls.find(project + query).stream()
                 .flatMap(found -> found.elementsOrEmpty().stream())
-                .map(branch -> Answers.text(branch.entriesOrEmpty(), "name"))
+                .map(branch -> ExecutorResponses.text(branch.entriesOrEmpty(), "name"))
                 .filter(name -> name.startsWith(prefix))
                 .toList();
     }
@@ -67,7 +67,9 @@ final class GitlabForge implements Forge {
                         .orElseThrow(() ->
                                 new LaunchException(
                                         "the branch %s has no file %s".formatted(branch, file)));
-        return new Content(Answers.content(found, file), Answers.text(found, "last_commit_id"));
+        return new Content(
+                ExecutorResponses.content(found, file),
+                ExecutorResponses.text(found, "last_commit_id"));
     }
 
     @Override
@@ -107,14 +109,14 @@ final class GitlabForge implements Forge {
         return new MergeRequest(
                 number(fields, "iid"),
                 branch,
-                switch (Answers.text(fields, "state")) {
+                switch (ExecutorResponses.text(fields, "state")) {
                     case "merged" -> State.MERGED;
                     case "closed" -> State.CLOSED;
                     // It is locked while it is being merged.
                     default -> State.OPEN;
                 },
-                Answers.link(fields, "web_url").orElse("the request from " + branch),
-                Answers.text(fields, "description"));
+                ExecutorResponses.link(fields, "web_url").orElse("the request from " + branch),
+                ExecutorResponses.text(fields, "description"));
     }
 
     private static long number(Map<String, Value> fields, String key) {

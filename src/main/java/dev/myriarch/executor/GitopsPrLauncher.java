@@ -47,7 +47,7 @@ final class GitopsPrLauncher implements Launcher {
         Map<AgentId, String> files = new HashMap<>();
         Map<String, Integer> attempts = new TreeMap<>();
         Set<String> reported = new HashSet<>();
-        FilesOfTargets paths = new FilesOfTargets(settings.declared().path(), order);
+        VersionFileResolver paths = new VersionFileResolver(settings.declared().path(), order);
         for (Batch.Update update : batch.updates()) {
             try {
                 String file = paths.of(update);
@@ -73,8 +73,8 @@ final class GitopsPrLauncher implements Launcher {
             String version,
             Map<String, Integer> attempts,
             Set<String> reported) {
-        MergeRound round =
-                new MergeRound(
+        MergeRequestPass pass =
+                new MergeRequestPass(
                         settings,
                         forge,
                         request -> record(order.rollout(), request),
@@ -86,26 +86,26 @@ final class GitopsPrLauncher implements Launcher {
                 // First, or an update could be merged after its file was found unchanged.
                 closeRequests(order.rollout(), true);
             }
-            round.run(attempts, reported);
-            return round.answers();
+            pass.run(attempts, reported);
+            return pass.answers();
         } catch (ForgeBusyException e) {
             rest = new Answer.Merging(e.text(), e.until());
         } catch (LaunchException e) {
             rest = new Answer.Failed(e.text());
         }
-        Map<String, Answer> answers = new HashMap<>(round.answers());
+        Map<String, Answer> answers = new HashMap<>(pass.answers());
         for (String file : attempts.keySet()) {
             answers.putIfAbsent(file, rest);
         }
         return answers;
     }
 
-    private MergeRound.Wanted wanted(Batch.Order order, String version) {
+    private MergeRequestPass.Wanted wanted(Batch.Order order, String version) {
         if (!order.isBack() && !ImageTag.canBe(version)) {
             throw new LaunchException(
                     "the version \"%s\" is not a valid image tag".formatted(version));
         }
-        return new MergeRound.Wanted(
+        return new MergeRequestPass.Wanted(
                 new WaveBranches(order.rollout(), order.wave(), order.isBack()),
                 order.isBack() ? new EarlierVersions(forge, order)::of : (_, _) -> version,
                 order.isBack()

@@ -26,7 +26,7 @@ public final class Launchers {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final ActiveSnapshot snapshot;
-    private final Caller.Factory callers;
+    private final ExecutorHttp.Factory callers;
     private final Launcher updater;
     private final ExecutorSecrets secrets;
     private final Limits limits;
@@ -62,7 +62,7 @@ public final class Launchers {
      */
     public Launchers(
             ActiveSnapshot snapshot,
-            Caller.Factory callers,
+            ExecutorHttp.Factory callers,
             Offers offers,
             ExecutorSecrets secrets,
             Limits limits,
@@ -161,8 +161,8 @@ public final class Launchers {
                 clock);
     }
 
-    private PatientCaller retrying(Optional<Duration> timeout, HttpOptions options) {
-        return new PatientCaller(callers.with(options), limit(timeout), limits.patience(), PAUSE);
+    private RetryingCaller retrying(Optional<Duration> timeout, HttpOptions options) {
+        return new RetryingCaller(callers.with(options), limit(timeout), limits.patience(), PAUSE);
     }
 
     private Duration limit(Optional<Duration> timeout) {

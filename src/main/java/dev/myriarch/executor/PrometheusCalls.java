@@ -18,12 +18,12 @@ public final class PrometheusCalls {
     /** A query that takes longer disturbs whoever answers it. */
     private static final Duration LONGEST = Duration.ofSeconds(15);
 
-    private final Caller.Factory callers;
+    private final ExecutorHttp.Factory callers;
     private final ExecutorSecrets secrets;
     private final Launchers.Limits limits;
 
     public PrometheusCalls(
-            Caller.Factory callers, ExecutorSecrets secrets, Launchers.Limits limits) {
+            ExecutorHttp.Factory callers, ExecutorSecrets secrets, Launchers.Limits limits) {
         this.callers = callers;
         this.secrets = secrets;
         this.limits = limits;

@@ -6,8 +6,8 @@ import dev.myriarch.base.WebhookSignature;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.gitops.Executor.Webhook;
 import dev.myriarch.json.Json;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.rollout.EngineEvent.Answer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ final class WebhookLauncher implements Launcher {
     private static final long MOST_BYTES = 1024 * 1024;
 
     private final Webhook webhook;
-    private final PatientCaller caller;
+    private final RetryingCaller caller;
     private final Secret secret;
     private final InstantSource clock;
 
@@ -36,7 +36,7 @@ final class WebhookLauncher implements Launcher {
      * @param secret for the signature
      * @throws LaunchException when the secret is too short to sign with
      */
-    WebhookLauncher(Webhook webhook, PatientCaller caller, Secret secret, InstantSource clock) {
+    WebhookLauncher(Webhook webhook, RetryingCaller caller, Secret secret, InstantSource clock) {
         this.webhook = webhook;
         this.caller = caller;
         this.secret = secret;
@@ -54,7 +54,7 @@ final class WebhookLauncher implements Launcher {
 
     @Override
     public Map<AgentId, Answer> start(Batch batch) throws InterruptedException {
-        HttpAnswer reply = send(Payload.UPDATE, batch);
+        OutboundResponse reply = send(Payload.UPDATE, batch);
         Map<AgentId, Answer> answers = new HashMap<>();
         Answer taken = new Answer.Started(batch.id(Payload.UPDATE).toString());
         batch.updates().forEach(each -> answers.put(each.agent(), taken));
@@ -70,12 +70,13 @@ final class WebhookLauncher implements Launcher {
     }
 
     /** An answer of success. */
-    private HttpAnswer send(String event, Batch batch) throws InterruptedException {
+    private OutboundResponse send(String event, Batch batch) throws InterruptedException {
         URI address = URI.create(webhook.url());
         String delivery = batch.id(event).toString();
         byte[] body = Json.write(Payload.of(event, batch)).getBytes(StandardCharsets.UTF_8);
-        HttpAnswer reply = caller.call(address, limit -> request(address, delivery, body, limit));
-        if (!Answers.isSuccess(reply)) {
+        OutboundResponse reply =
+                caller.call(address, limit -> request(address, delivery, body, limit));
+        if (!ExecutorResponses.isSuccess(reply)) {
             throw new LaunchException(
                     "%s refused the request with status %d"
                             .formatted(address.getHost(), reply.status()));
@@ -108,18 +109,18 @@ final class WebhookLauncher implements Launcher {
     }
 
     /** Agents of which a receiver says at once that it cannot update them. */
-    private static Map<AgentId, String> refused(HttpAnswer reply) {
+    private static Map<AgentId, String> refused(OutboundResponse reply) {
         Map<AgentId, String> refused = new HashMap<>();
-        for (Value each : Answers.list(Answers.fields(reply), "failed")) {
+        for (Value each : ExecutorResponses.list(ExecutorResponses.fields(reply), "failed")) {
             Map<String, Value> fields = each.entriesOrEmpty();
-            AgentId.parse(Answers.text(fields, "agentId"))
+            AgentId.parse(ExecutorResponses.text(fields, "agentId"))
                     .ifPresent(agent -> refused.put(agent, message(fields)));
         }
         return refused;
     }
 
     private static String message(Map<String, Value> fields) {
-        return Optional.of(Answers.text(fields, "message"))
+        return Optional.of(ExecutorResponses.text(fields, "message"))
                 .filter(text -> !text.isBlank())
                 .map(text -> text.substring(0, Math.min(500, text.length())))
                 .orElse("the receiver cannot update this host");

@@ -2,12 +2,12 @@ package dev.myriarch.gitops;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.blueprint.Blueprint;
+import dev.myriarch.blueprint.BlueprintParameter;
 import dev.myriarch.blueprint.ConfigNode;
 import dev.myriarch.blueprint.ConfigReader;
 import dev.myriarch.blueprint.Finding;
 import dev.myriarch.blueprint.Fragment;
 import dev.myriarch.blueprint.Origin;
-import dev.myriarch.blueprint.Parameter;
 import dev.myriarch.blueprint.TextPattern;
 import dev.myriarch.domain.IssueCode;
 import dev.myriarch.template.Template;
@@ -136,11 +136,11 @@ final class BlueprintDecoder {
         }
     }
 
-    private List<Parameter> parameters() {
-        List<Parameter> parameters = new ArrayList<>();
+    private List<BlueprintParameter> parameters() {
+        List<BlueprintParameter> parameters = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (ObjectView view : spec.objects("parameters")) {
-            Parameter parameter = parameter(view);
+            BlueprintParameter parameter = parameter(view);
             if (!names.add(parameter.name())) {
                 issues.error(
                         IssueCode.INVALID_PARAMETER,
@@ -152,7 +152,7 @@ final class BlueprintDecoder {
         return parameters;
     }
 
-    private Parameter parameter(ObjectView view) {
+    private BlueprintParameter parameter(ObjectView view) {
         String name = view.text("name", "");
         if (!TextForm.PARAMETER_NAME.matches(name)) {
             issues.error(
@@ -160,16 +160,16 @@ final class BlueprintDecoder {
                     view.at("name"),
                     "a parameter name must start with a letter and contain only letters, digits and _");
         }
-        Parameter.Type type =
-                Parameter.Type.valueOf(view.text("type", "").toUpperCase(Locale.ROOT));
+        BlueprintParameter.Type type =
+                BlueprintParameter.Type.valueOf(view.text("type", "").toUpperCase(Locale.ROOT));
         Origin origin = view.has("default") ? view.at("default") : view.origin();
-        return new Parameter(
+        return new BlueprintParameter(
                 name,
                 type,
                 view.text("description", ""),
                 view.flag("required", false),
                 view.value("default").filter(value -> !(value instanceof Value.Null)),
-                new Parameter.Constraints(
+                new BlueprintParameter.Constraints(
                         view.values("enum"),
                         pattern(view, type),
                         bound(view, type, "min"),
@@ -178,12 +178,12 @@ final class BlueprintDecoder {
                 origin);
     }
 
-    private Optional<TextPattern> pattern(ObjectView view, Parameter.Type type) {
+    private Optional<TextPattern> pattern(ObjectView view, BlueprintParameter.Type type) {
         Optional<String> text = view.text("pattern");
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        if (type != Parameter.Type.STRING) {
+        if (type != BlueprintParameter.Type.STRING) {
             issues.error(
                     IssueCode.INVALID_PARAMETER,
                     view.at("pattern"),
@@ -201,9 +201,12 @@ final class BlueprintDecoder {
         }
     }
 
-    private Optional<BigDecimal> bound(ObjectView view, Parameter.Type type, String field) {
+    private Optional<BigDecimal> bound(
+            ObjectView view, BlueprintParameter.Type type, String field) {
         Optional<BigDecimal> bound = view.number(field);
-        if (bound.isPresent() && type != Parameter.Type.INT && type != Parameter.Type.NUMBER) {
+        if (bound.isPresent()
+                && type != BlueprintParameter.Type.INT
+                && type != BlueprintParameter.Type.NUMBER) {
             issues.error(
                     IssueCode.INVALID_PARAMETER,
                     view.at(field),

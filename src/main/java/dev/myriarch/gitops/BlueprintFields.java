@@ -1,21 +1,21 @@
 package dev.myriarch.gitops;
 
-import static dev.myriarch.gitops.Fields.ANY;
-import static dev.myriarch.gitops.Fields.BOOL;
-import static dev.myriarch.gitops.Fields.DESCRIPTION;
-import static dev.myriarch.gitops.Fields.DESCRIPTION_IN_SPEC;
-import static dev.myriarch.gitops.Fields.DISPLAY_NAME;
-import static dev.myriarch.gitops.Fields.FREE;
-import static dev.myriarch.gitops.Fields.NAME;
-import static dev.myriarch.gitops.Fields.NO;
-import static dev.myriarch.gitops.Fields.NUMBER;
-import static dev.myriarch.gitops.Fields.TEXT;
-import static dev.myriarch.gitops.Fields.choice;
-import static dev.myriarch.gitops.Fields.list;
-import static dev.myriarch.gitops.Fields.object;
-import static dev.myriarch.gitops.Fields.optional;
-import static dev.myriarch.gitops.Fields.required;
-import static dev.myriarch.gitops.Fields.text;
+import static dev.myriarch.gitops.SchemaFields.ANY;
+import static dev.myriarch.gitops.SchemaFields.BOOL;
+import static dev.myriarch.gitops.SchemaFields.DESCRIPTION;
+import static dev.myriarch.gitops.SchemaFields.DESCRIPTION_IN_SPEC;
+import static dev.myriarch.gitops.SchemaFields.DISPLAY_NAME;
+import static dev.myriarch.gitops.SchemaFields.FREE;
+import static dev.myriarch.gitops.SchemaFields.NAME;
+import static dev.myriarch.gitops.SchemaFields.NO;
+import static dev.myriarch.gitops.SchemaFields.NUMBER;
+import static dev.myriarch.gitops.SchemaFields.TEXT;
+import static dev.myriarch.gitops.SchemaFields.choice;
+import static dev.myriarch.gitops.SchemaFields.list;
+import static dev.myriarch.gitops.SchemaFields.object;
+import static dev.myriarch.gitops.SchemaFields.optional;
+import static dev.myriarch.gitops.SchemaFields.required;
+import static dev.myriarch.gitops.SchemaFields.text;
 
 import dev.myriarch.domain.IssueCode;
 import dev.myriarch.gitops.FieldType.Field;

@@ -1,15 +1,15 @@
 package dev.myriarch.gitops;
 
-import static dev.myriarch.gitops.Fields.DURATION;
-import static dev.myriarch.gitops.Fields.NAME;
-import static dev.myriarch.gitops.Fields.TEXT;
-import static dev.myriarch.gitops.Fields.TEXT_MAP;
-import static dev.myriarch.gitops.Fields.TIMEOUT;
-import static dev.myriarch.gitops.Fields.choice;
-import static dev.myriarch.gitops.Fields.object;
-import static dev.myriarch.gitops.Fields.optional;
-import static dev.myriarch.gitops.Fields.required;
-import static dev.myriarch.gitops.Fields.text;
+import static dev.myriarch.gitops.SchemaFields.DURATION;
+import static dev.myriarch.gitops.SchemaFields.NAME;
+import static dev.myriarch.gitops.SchemaFields.TEXT;
+import static dev.myriarch.gitops.SchemaFields.TEXT_MAP;
+import static dev.myriarch.gitops.SchemaFields.TIMEOUT;
+import static dev.myriarch.gitops.SchemaFields.choice;
+import static dev.myriarch.gitops.SchemaFields.object;
+import static dev.myriarch.gitops.SchemaFields.optional;
+import static dev.myriarch.gitops.SchemaFields.required;
+import static dev.myriarch.gitops.SchemaFields.text;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.gitops.FieldType.IntType;

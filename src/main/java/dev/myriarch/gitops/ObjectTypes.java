@@ -1,18 +1,18 @@
 package dev.myriarch.gitops;
 
-import static dev.myriarch.gitops.Fields.DESCRIPTION;
-import static dev.myriarch.gitops.Fields.FREE;
-import static dev.myriarch.gitops.Fields.NAME;
-import static dev.myriarch.gitops.Fields.SELECTOR;
-import static dev.myriarch.gitops.Fields.TEXT;
-import static dev.myriarch.gitops.Fields.TEXTS;
-import static dev.myriarch.gitops.Fields.TEXT_MAP;
-import static dev.myriarch.gitops.Fields.WRITTEN;
-import static dev.myriarch.gitops.Fields.choice;
-import static dev.myriarch.gitops.Fields.list;
-import static dev.myriarch.gitops.Fields.object;
-import static dev.myriarch.gitops.Fields.optional;
-import static dev.myriarch.gitops.Fields.required;
+import static dev.myriarch.gitops.SchemaFields.DESCRIPTION;
+import static dev.myriarch.gitops.SchemaFields.FREE;
+import static dev.myriarch.gitops.SchemaFields.NAME;
+import static dev.myriarch.gitops.SchemaFields.SELECTOR;
+import static dev.myriarch.gitops.SchemaFields.TEXT;
+import static dev.myriarch.gitops.SchemaFields.TEXTS;
+import static dev.myriarch.gitops.SchemaFields.TEXT_MAP;
+import static dev.myriarch.gitops.SchemaFields.WRITTEN;
+import static dev.myriarch.gitops.SchemaFields.choice;
+import static dev.myriarch.gitops.SchemaFields.list;
+import static dev.myriarch.gitops.SchemaFields.object;
+import static dev.myriarch.gitops.SchemaFields.optional;
+import static dev.myriarch.gitops.SchemaFields.required;
 
 import dev.myriarch.base.Brand;
 import dev.myriarch.base.Value;

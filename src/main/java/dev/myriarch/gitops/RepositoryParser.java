@@ -38,15 +38,15 @@ public final class RepositoryParser {
     private static final int MAX_NODES = 500_000;
 
     private final TimeBudget budget;
-    private final ReadFiles known;
+    private final ParsedFileCache cache;
     private final Issues issues = new Issues();
     private final List<RepositoryObject> objects = new ArrayList<>();
     private final Map<String, Origin> seen = new HashMap<>();
     private long nodes;
 
-    private RepositoryParser(TimeBudget budget, ReadFiles known) {
+    private RepositoryParser(TimeBudget budget, ParsedFileCache cache) {
         this.budget = budget;
-        this.known = known;
+        this.cache = cache;
     }
 
     /** Builds a stored revision again; empty when this version finds errors in its files. */
@@ -59,15 +59,16 @@ public final class RepositoryParser {
 
     /** Reads everything; a broken file does not keep the others from being read. */
     public static ParsedRepository parse(List<RepositoryFile> files, TimeBudget budget) {
-        return parse(files, budget, new ReadFiles());
+        return parse(files, budget, new ParsedFileCache());
     }
 
     /**
-     * @param known files that need not be read again; learns what is read now
+     * @param cache files that need not be read again; learns what is read now
      */
-    static ParsedRepository parse(List<RepositoryFile> files, TimeBudget budget, ReadFiles known) {
-        known.retain(files);
-        RepositoryParser parser = new RepositoryParser(budget, known);
+    static ParsedRepository parse(
+            List<RepositoryFile> files, TimeBudget budget, ParsedFileCache cache) {
+        cache.retain(files);
+        RepositoryParser parser = new RepositoryParser(budget, cache);
         for (RepositoryFile file :
                 files.stream().sorted(Comparator.comparing(RepositoryFile::path)).toList()) {
             if (!parser.parse(file)) {
@@ -84,7 +85,7 @@ public final class RepositoryParser {
             issues.error(IssueCode.TIME_BUDGET_EXCEEDED, beginning, TOO_LONG);
             return false;
         }
-        Optional<ReadFiles.Known> unchanged = known.find(file).filter(this::isNew);
+        Optional<ParsedFileCache.Known> unchanged = cache.find(file).filter(this::isNew);
         if (unchanged.isPresent()) {
             unchanged.get().objects().forEach(this::addAgain);
             return count(unchanged.get().nodes(), beginning);
@@ -94,14 +95,14 @@ public final class RepositoryParser {
         long nodesBefore = nodes;
         boolean goesOn = read(file, beginning);
         if (issues.found() == issuesBefore) {
-            known.remember(
+            cache.remember(
                     file, objects.subList(objectsBefore, objects.size()), nodes - nodesBefore);
         }
         return goesOn;
     }
 
     /** An object that another file has too is an issue, and that is for the full way to tell. */
-    private boolean isNew(ReadFiles.Known file) {
+    private boolean isNew(ParsedFileCache.Known file) {
         return file.objects().stream().noneMatch(object -> seen.containsKey(object.meta().key()));
     }
 

@@ -27,7 +27,7 @@ final class RevisionCheck {
     /** A source is not for two threads, so a read that hangs keeps the next one from beginning. */
     private final TimeLimiter reading = new TimeLimiter("gitops-read", 1);
 
-    private final ReadFiles known = new ReadFiles();
+    private final ParsedFileCache cache = new ParsedFileCache();
     private final TimeLimiter checking = new TimeLimiter("gitops-check", 3);
     private final TimeLimiter following = new TimeLimiter("gitops-follow", 3);
 
@@ -48,7 +48,7 @@ final class RevisionCheck {
                 yield check(content);
             }
             case TimeLimiter.Result.Done(Fetch other) ->
-                    SyncDecision.decide(other, handled, TimeBudget.UNLIMITED, known);
+                    SyncDecision.decide(other, handled, TimeBudget.UNLIMITED, cache);
             case TimeLimiter.Result.Crashed(Throwable cause) -> {
                 reading.report(cause);
                 yield new SyncDecision.Report(ended("reading the repository", cause));
@@ -72,7 +72,7 @@ final class RevisionCheck {
                                 content,
                                 Optional.empty(),
                                 () -> clock.instant().isAfter(end),
-                                known),
+                                cache),
                 limit)) {
             case TimeLimiter.Result.Done(SyncDecision decision) -> decision;
             case TimeLimiter.Result.Crashed(Throwable cause) -> {

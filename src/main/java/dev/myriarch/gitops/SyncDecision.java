@@ -23,22 +23,22 @@ sealed interface SyncDecision {
      * Decides.
      *
      * @param handled the revision that was applied or rejected last
-     * @param known files that need not be read again
+     * @param cache files that need not be read again
      */
     static SyncDecision decide(
-            Fetch fetch, Optional<String> handled, TimeBudget budget, ReadFiles known) {
+            Fetch fetch, Optional<String> handled, TimeBudget budget, ParsedFileCache cache) {
         return switch (fetch) {
             case Fetch.Failed(String message) -> new Report(message);
             case Fetch.Unchanged(String revision) -> new Keep(revision);
             case Fetch.Content content
                     when handled.filter(content.revision()::equals).isPresent() ->
                     new Keep(content.revision());
-            case Fetch.Content content -> validate(content, budget, known);
+            case Fetch.Content content -> validate(content, budget, cache);
         };
     }
 
     private static SyncDecision validate(
-            Fetch.Content content, TimeBudget budget, ReadFiles known) {
+            Fetch.Content content, TimeBudget budget, ParsedFileCache cache) {
         SnapshotValidator.Result result =
                 SnapshotValidator.validate(
                         content.revision(),
@@ -48,7 +48,7 @@ sealed interface SyncDecision {
                                         ? List.of()
                                         : content.files(),
                                 budget,
-                                known),
+                                cache),
                         budget,
                         Optional.empty());
         return result.snapshot().isPresent()

@@ -1,7 +1,7 @@
 package dev.myriarch.http;
 
+import dev.myriarch.base.CriticalThread;
 import dev.myriarch.base.FailureLog;
-import dev.myriarch.base.Vital;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -27,7 +27,9 @@ final class Acceptor {
         return Thread.ofPlatform()
                 .name("http-accept")
                 .daemon(false)
-                .start(Vital.work("accepting connections", () -> !listener.isOpen(), this::run));
+                .start(
+                        CriticalThread.work(
+                                "accepting connections", () -> !listener.isOpen(), this::run));
     }
 
     private void run() {
@@ -38,7 +40,7 @@ final class Acceptor {
                 if (listener.isOpen()) {
                     // Most likely out of descriptors: trying again at once would only burn CPU.
                     failures.warn("listener", "accepting a connection failed", failure);
-                    int _ = runtime.guests().makeRoom();
+                    int _ = runtime.connectionLimiter().makeRoom();
                     LockSupport.parkNanos(this, PAUSE_NANOS);
                 }
             }
@@ -51,8 +53,9 @@ final class Acceptor {
             int sendBuffer = runtime.limits().connections().sendBufferBytes();
             HttpConnection connection =
                     new HttpConnection(runtime.over(new SocketTransport(socket, sendBuffer)));
-            if (!runtime.guests().enter(connection) || !runtime.connections().add(connection)) {
-                runtime.guests().leave(connection);
+            if (!runtime.connectionLimiter().enter(connection)
+                    || !runtime.connections().add(connection)) {
+                runtime.connectionLimiter().leave(connection);
                 runtime.counters().refused.increment();
                 connection.transport().close();
                 return;

@@ -30,7 +30,7 @@ public final class AllowedHosts extends Filter {
         if (hosts.stream().allMatch(this::isAllowed)) {
             chain.doFilter(exchange);
         } else {
-            Fallback.text(
+            FallbackResponses.text(
                     exchange,
                     421,
                     "the server is not known by this name; set server.publicUrl to the address in use");

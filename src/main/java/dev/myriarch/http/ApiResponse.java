@@ -1,6 +1,7 @@
 package dev.myriarch.http;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +90,7 @@ public sealed interface ApiResponse {
         return new Bytes(
                 status,
                 "application/json",
-                dev.myriarch.json.Json.write(value).getBytes(StandardCharsets.UTF_8),
+                Json.write(value).getBytes(StandardCharsets.UTF_8),
                 Map.of());
     }
 

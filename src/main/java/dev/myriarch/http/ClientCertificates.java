@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class ClientCertificates {
     private final Optional<Forwarded> forwarded;
 
-    private record Forwarded(String header, ClientAddress clients, ClientAuthorities authorities) {}
+    private record Forwarded(String header, ClientAddress clients, ClientCaVerifier caVerifier) {}
 
     private ClientCertificates(Optional<Forwarded> forwarded) {
         this.forwarded = forwarded;
@@ -30,14 +30,14 @@ public final class ClientCertificates {
      *
      * @param header that the proxies set, and take out of what they get
      * @param clients knows the proxies
-     * @param authorities verify what is forwarded again
+     * @param caVerifier verify what is forwarded again
      */
     public static ClientCertificates forwarded(
-            String header, ClientAddress clients, ClientAuthorities authorities) {
+            String header, ClientAddress clients, ClientCaVerifier caVerifier) {
         if (!HttpCharacters.isToken(header)) {
             throw new IllegalArgumentException("not the name of a header: " + header);
         }
-        return new ClientCertificates(Optional.of(new Forwarded(header, clients, authorities)));
+        return new ClientCertificates(Optional.of(new Forwarded(header, clients, caVerifier)));
     }
 
     public ClientCertificate of(HttpExchange exchange) {
@@ -46,7 +46,7 @@ public final class ClientCertificates {
                 .map(by ->
                         forwarded(
                                 exchange.getRequestHeaders().getOrDefault(by.header(), List.of()),
-                                by.authorities()))
+                                by.caVerifier()))
                 .orElseGet(() -> direct(PeerCertificates.of(exchange)));
     }
 
@@ -57,7 +57,7 @@ public final class ClientCertificates {
     }
 
     /** Rejects more than one header line: the client may have forged a line beside the proxy's. */
-    static ClientCertificate forwarded(List<String> lines, ClientAuthorities authorities) {
+    static ClientCertificate forwarded(List<String> lines, ClientCaVerifier caVerifier) {
         if (lines.size() > 1) {
             return new ClientCertificate.Rejected("the header of the certificate occurs twice");
         }
@@ -68,7 +68,7 @@ public final class ClientCertificates {
         if (chain.isEmpty()) {
             return new ClientCertificate.Rejected("the forwarded certificate cannot be read");
         }
-        return authorities
+        return caVerifier
                 .refusal(chain.get())
                 .<ClientCertificate>map(ClientCertificate.Rejected::new)
                 .orElseGet(() -> new ClientCertificate.Verified(chain.get().getFirst()));

@@ -27,8 +27,9 @@ public final class ClientConnection {
 
     /** Runs {@code handler} on a virtual thread; the connection is closed when it returns. */
     public void start(UpgradeHandler handler) {
-        UpgradedTurns.Counts counts = new UpgradedTurns.Counts(new LongAdder(), new LongAdder());
-        new UpgradedTurns(connection, bytes, connections, counts).begin(loops, handler);
+        UpgradedConnectionDriver.Counts counts =
+                new UpgradedConnectionDriver.Counts(new LongAdder(), new LongAdder());
+        new UpgradedConnectionDriver(connection, bytes, connections, counts).begin(loops, handler);
     }
 
     /** Ends it at once. */

@@ -2,7 +2,7 @@ package dev.myriarch.http;
 
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpHandler;
-import dev.myriarch.base.Vital;
+import dev.myriarch.base.CriticalThread;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,7 +70,7 @@ final class ConnectionLoop implements Runnable {
         try {
             connection.open(runtime.tls().get().handshakeLimit());
             return !runtime.connections().stopping();
-        } catch (HandshakeGate.BusyException busy) {
+        } catch (TlsHandshakeLimiter.BusyException busy) {
             runtime.counters().refused.increment();
             return false;
         } catch (IOException failure) {
@@ -164,7 +164,7 @@ final class ConnectionLoop implements Runnable {
             connection.sendGathered();
         }
         if (head.hasBody()) {
-            input.readFrom(new BodyBudget(connection, runtime.limits().body()));
+            input.readFrom(new BodyReadTimeout(connection, runtime.limits().body()));
         }
         ServerContext context =
                 runtime.contexts()
@@ -207,7 +207,7 @@ final class ConnectionLoop implements Runnable {
         try {
             HttpHandler handler = context.getHandler();
             if (handler == null) {
-                handler = Fallback::answer;
+                handler = FallbackResponses::answer;
             }
             new Filter.Chain(context.getFilters(), handler).doFilter(exchange);
         } catch (RequestFailure failure) {
@@ -216,7 +216,7 @@ final class ConnectionLoop implements Runnable {
             }
             throw failure;
         } catch (IOException | RuntimeException | StackOverflowError failure) {
-            Vital.survive(failure);
+            CriticalThread.survive(failure);
             if (connection.broken()) {
                 throw new IOException("the peer is gone", failure);
             }
@@ -240,7 +240,7 @@ final class ConnectionLoop implements Runnable {
     private static void answerFailed(ServerExchange exchange) throws IOException {
         if (!exchange.headersSent()) {
             exchange.getResponseHeaders().clear();
-            Fallback.text(exchange, 500, "the request could not be served");
+            FallbackResponses.text(exchange, 500, "the request could not be served");
         } else {
             exchange.abandon();
         }
@@ -248,10 +248,10 @@ final class ConnectionLoop implements Runnable {
 
     private void handOver(UpgradeHandler handler) {
         runtime.connections().markUpgraded(connection);
-        runtime.guests().leave(connection);
+        runtime.connectionLimiter().leave(connection);
         handedOver = true;
         // A fresh thread: the stack of this one still holds the request and its handler.
-        new UpgradedTurns(
+        new UpgradedConnectionDriver(
                         connection,
                         new UpgradedBytes(connection, input.takeBuffered()),
                         runtime.connections(),
@@ -262,11 +262,11 @@ final class ConnectionLoop implements Runnable {
     /** Answers a request that has no exchange, because its head was not understood. */
     private void answer(int status, String reason) throws IOException {
         connection.readDeadline(Duration.ZERO);
-        byte[] body = Fallback.problem(status, reason);
+        byte[] body = FallbackResponses.problem(status, reason);
         byte[] head =
                 new ResponseHead(status)
                         .field("Date", runtime.date().text())
-                        .field("Content-Type", Fallback.PROBLEM_TYPE)
+                        .field("Content-Type", FallbackResponses.PROBLEM_TYPE)
                         .field("Content-Length", Integer.toString(body.length))
                         .field("Connection", "close")
                         .bytes();

@@ -32,7 +32,7 @@ public interface ContentSource {
      * A file as it is now, whose bytes go out no faster than {@code rate} allows. It is opened once
      * they are wanted; one that became shorter ends the answer early, which the client notices.
      */
-    static ContentSource ofFile(Path file, SharedRate rate) throws IOException {
+    static ContentSource ofFile(Path file, BandwidthLimiter rate) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         return new FileBytes(
                 file,
@@ -42,7 +42,7 @@ public interface ContentSource {
     }
 
     /** A file that is open: its bytes stay the same when another one takes its name. */
-    static ContentSource ofOpenFile(FileChannel file, Instant modifiedAt, SharedRate rate)
+    static ContentSource ofOpenFile(FileChannel file, Instant modifiedAt, BandwidthLimiter rate)
             throws IOException {
         return new OpenFile(file, file.size(), Optional.of(modifiedAt), rate);
     }
@@ -69,7 +69,7 @@ public interface ContentSource {
      * In a file. The system sends it where it can; else it is read piece by piece, so that what the
      * client does not take is not read.
      */
-    record FileBytes(Path file, long length, Optional<Instant> modifiedAt, SharedRate rate)
+    record FileBytes(Path file, long length, Optional<Instant> modifiedAt, BandwidthLimiter rate)
             implements ContentSource {
         @Override
         public void copy(long first, long count, OutputStream out) throws IOException {
@@ -80,7 +80,8 @@ public interface ContentSource {
     }
 
     /** In a file that somebody has opened. */
-    record OpenFile(FileChannel channel, long length, Optional<Instant> modifiedAt, SharedRate rate)
+    record OpenFile(
+            FileChannel channel, long length, Optional<Instant> modifiedAt, BandwidthLimiter rate)
             implements ContentSource {
         private static final int PIECE = 64 << 10;
 

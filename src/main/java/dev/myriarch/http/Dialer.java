@@ -24,7 +24,7 @@ final class Dialer {
 
     private final SSLContext tls;
     private final Optional<URI> proxy;
-    private final HandshakeGate gate = new HandshakeGate();
+    private final TlsHandshakeLimiter handshakeLimiter = new TlsHandshakeLimiter();
 
     /**
      * @param proxy http address
@@ -49,7 +49,7 @@ final class Dialer {
                         ? tunnel(proxy.get(), uri, port, deadline)
                         : socket(bare, port, deadline);
         SocketTransport raw = new SocketTransport(socket, SEND_BUFFER);
-        return secure ? new TlsTransport(raw, () -> engine(bare, port), gate) : raw;
+        return secure ? new TlsTransport(raw, () -> engine(bare, port), handshakeLimiter) : raw;
     }
 
     private static String bareHost(URI uri) {
@@ -74,8 +74,8 @@ final class Dialer {
                                     Map.of()));
             InputStream answer = socket.getInputStream();
             // Nothing follows the head: the server behind the proxy waits for us.
-            AnswerHead head =
-                    AnswerHead.read(
+            ClientResponseHead head =
+                    ClientResponseHead.read(
                             new InputBuffer((target, offset, length) -> {
                                 socket.setSoTimeout(
                                         Math.clamp(

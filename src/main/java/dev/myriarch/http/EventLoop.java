@@ -1,6 +1,6 @@
 package dev.myriarch.http;
 
-import dev.myriarch.base.Vital;
+import dev.myriarch.base.CriticalThread;
 import java.io.IOException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
@@ -37,7 +37,9 @@ final class EventLoop {
                 Thread.ofPlatform()
                         .name(name)
                         .daemon(true)
-                        .unstarted(Vital.work("the event loop " + name, () -> ended, this::run));
+                        .unstarted(
+                                CriticalThread.work(
+                                        "the event loop " + name, () -> ended, this::run));
     }
 
     static EventLoop start(String name) throws IOException {
@@ -47,10 +49,10 @@ final class EventLoop {
     }
 
     /** Watches a channel that does not block, for nothing at first. */
-    LoopRegistration add(SocketChannel channel, LoopGuest guest) throws IOException {
+    LoopRegistration add(SocketChannel channel, EventLoopHandler loopHandler) throws IOException {
         try {
             SelectionKey key = channel.register(selector, 0);
-            LoopRegistration registration = new LoopRegistration(this, key, guest);
+            LoopRegistration registration = new LoopRegistration(this, key, loopHandler);
             key.attach(registration);
             // Looked at after the registration, as the end looks at registrations after the flag.
             if (!ended) {
@@ -153,7 +155,7 @@ final class EventLoop {
     }
 
     static void report(String what, Throwable failure) {
-        Vital.survive(failure);
+        CriticalThread.survive(failure);
         LOG.log(System.Logger.Level.ERROR, what, failure);
     }
 }

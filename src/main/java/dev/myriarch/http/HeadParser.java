@@ -46,7 +46,7 @@ final class HeadParser {
         RequestTarget target = RequestTarget.parse(method, line.substring(first + 1, last));
         RequestHeaders headers = fields();
         checkHost(headers, target, minorVersion);
-        Framing framing = framing(headers, minorVersion);
+        BodyFraming framing = framing(headers, minorVersion);
         return new RequestHead(
                 method,
                 target,
@@ -136,7 +136,7 @@ final class HeadParser {
         }
     }
 
-    private Framing framing(Headers headers, int minorVersion) throws RequestFailure {
+    private BodyFraming framing(Headers headers, int minorVersion) throws RequestFailure {
         Optional<String> coding = single(headers, "Transfer-Encoding");
         Optional<String> length = single(headers, "Content-Length");
         if (coding.isPresent()) {
@@ -146,12 +146,12 @@ final class HeadParser {
             }
             return chunked(coding.get());
         }
-        return length.isPresent() ? fixed(length.get()) : new Framing.None();
+        return length.isPresent() ? fixed(length.get()) : new BodyFraming.None();
     }
 
-    private static Framing chunked(String coding) throws RequestFailure {
+    private static BodyFraming chunked(String coding) throws RequestFailure {
         if (coding.equalsIgnoreCase("chunked")) {
-            return new Framing.Chunked();
+            return new BodyFraming.Chunked();
         }
         List<String> codings = HeaderTokens.split(coding);
         boolean tokens = !codings.isEmpty() && codings.stream().allMatch(HttpCharacters::isToken);
@@ -162,7 +162,7 @@ final class HeadParser {
         throw RequestFailure.badRequest("Transfer-Encoding is not chunked");
     }
 
-    private Framing fixed(String text) throws RequestFailure {
+    private BodyFraming fixed(String text) throws RequestFailure {
         if (!HttpCharacters.isDigits(text) || text.length() > 18) {
             throw RequestFailure.badRequest("Content-Length is not a number");
         }
@@ -171,10 +171,10 @@ final class HeadParser {
             throw new RequestFailure(
                     413, "the body is larger than " + limits.body().maxBytes() + " bytes");
         }
-        return length == 0 ? new Framing.None() : new Framing.Fixed(length);
+        return length == 0 ? new BodyFraming.None() : new BodyFraming.Fixed(length);
     }
 
-    private static boolean expectContinue(Headers headers, int minorVersion, Framing framing)
+    private static boolean expectContinue(Headers headers, int minorVersion, BodyFraming framing)
             throws RequestFailure {
         Optional<String> expect = single(headers, "Expect");
         if (expect.isEmpty() || minorVersion == 0) {
@@ -183,7 +183,7 @@ final class HeadParser {
         if (!expect.get().equalsIgnoreCase("100-continue")) {
             throw new RequestFailure(417, "the only supported expectation is 100-continue");
         }
-        return !(framing instanceof Framing.None);
+        return !(framing instanceof BodyFraming.None);
     }
 
     private static Optional<String> single(Headers headers, String name) throws RequestFailure {

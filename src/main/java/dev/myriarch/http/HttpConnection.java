@@ -22,7 +22,7 @@ final class HttpConnection implements ByteSource {
     private static final int GATHERED_BYTES = 8 << 10;
 
     private final Transport transport;
-    private final StopSignal stopSignal = new StopSignal();
+    private final ConnectionStopSignal stopSignal = new ConnectionStopSignal();
     private volatile long readDeadline;
     private volatile long writeDeadline;
     private volatile long silenceDeadline;
@@ -50,7 +50,7 @@ final class HttpConnection implements ByteSource {
         return transport;
     }
 
-    StopSignal stopSignal() {
+    ConnectionStopSignal stopSignal() {
         return stopSignal;
     }
 

@@ -101,7 +101,8 @@ public final class ListFile {
     /** Call before each piece: a slow client may take hours, and lose its access meanwhile. */
     public static void requireAllowed(BooleanSupplier stillAllowed) throws IOException {
         if (!stillAllowed.getAsBoolean()) {
-            throw new EndedEarlyException("the credential of the caller ended, or allows less now");
+            throw new ResponseAbortedException(
+                    "the credential of the caller ended, or allows less now");
         }
     }
 

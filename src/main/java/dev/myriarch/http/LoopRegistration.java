@@ -36,7 +36,7 @@ final class LoopRegistration {
 
     private final EventLoop loop;
     private final SelectionKey key;
-    private final LoopGuest guest;
+    private final EventLoopHandler loopHandler;
     private volatile Reading reading = Reading.UNWATCHED;
     private final AtomicBoolean asked = new AtomicBoolean();
     private volatile @Nullable Thread reader;
@@ -48,10 +48,10 @@ final class LoopRegistration {
     private volatile boolean closed;
 
     /** The thread that calls this is the one that reads. */
-    LoopRegistration(EventLoop loop, SelectionKey key, LoopGuest guest) {
+    LoopRegistration(EventLoop loop, SelectionKey key, EventLoopHandler loopHandler) {
         this.loop = loop;
         this.key = key;
-        this.guest = guest;
+        this.loopHandler = loopHandler;
     }
 
     /** Waits until there may be something to read; false when nothing will come any more. */
@@ -199,10 +199,10 @@ final class LoopRegistration {
 
     private boolean arrived() {
         try {
-            return guest.arrived(loop.buffers());
+            return loopHandler.arrived(loop.buffers());
         } catch (RuntimeException | Error bug) {
             EventLoop.report("serving an upgraded connection failed", bug);
-            guest.drop();
+            loopHandler.drop();
             return false;
         }
     }
@@ -210,13 +210,13 @@ final class LoopRegistration {
     /** Once: when the loop is gone, several threads may attend at the same time. */
     private void handOver() {
         if (READING.compareAndSet(this, Reading.LOOP, Reading.THREAD)) {
-            guest.handOver();
+            loopHandler.handOver();
         }
     }
 
     /** On the loop, which ends. */
     void abandon() {
-        guest.drop();
+        loopHandler.drop();
         attend();
     }
 }

@@ -20,11 +20,11 @@ abstract sealed class RequestBody extends InputStream {
     }
 
     static RequestBody of(
-            Framing framing, InputBuffer input, HttpLimits.Body limits, BeforeFirstRead first) {
+            BodyFraming framing, InputBuffer input, HttpLimits.Body limits, BeforeFirstRead first) {
         return switch (framing) {
-            case Framing.None _ -> new Fixed(input, 0, first);
-            case Framing.Fixed(long length) -> new Fixed(input, length, first);
-            case Framing.Chunked _ -> new Chunked(new ChunkedInput(input, limits), first);
+            case BodyFraming.None _ -> new Fixed(input, 0, first);
+            case BodyFraming.Fixed(long length) -> new Fixed(input, length, first);
+            case BodyFraming.Chunked _ -> new Chunked(new ChunkedInput(input, limits), first);
         };
     }
 

@@ -15,10 +15,10 @@ record RequestHead(
         RequestTarget target,
         int minorVersion,
         Headers headers,
-        Framing framing,
+        BodyFraming framing,
         boolean expectContinue,
         boolean close) {
     boolean hasBody() {
-        return !(framing instanceof Framing.None);
+        return !(framing instanceof BodyFraming.None);
     }
 }

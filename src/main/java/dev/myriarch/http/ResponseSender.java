@@ -68,7 +68,7 @@ final class ResponseSender {
         if (!empty && !exchange.getRequestMethod().equals("HEAD")) {
             try {
                 stream.body().write(exchange.getResponseBody());
-            } catch (EndedEarlyException ended) {
+            } catch (ResponseAbortedException ended) {
                 LOG.log(System.Logger.Level.DEBUG, "an answer ended early", ended);
                 ServerExchange.of(exchange).orElseThrow(() -> ended).abandon();
                 return;

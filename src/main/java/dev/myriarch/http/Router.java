@@ -2,9 +2,9 @@ package dev.myriarch.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.myriarch.base.CriticalThread;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
-import dev.myriarch.base.Vital;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -98,7 +98,7 @@ public final class Router implements HttpHandler {
         if (response instanceof ApiResponse.Bytes bytes
                 && !ExchangeMemory.of(exchange).hold(bytes.body().length)) {
             response =
-                    Problems.response(
+                    ProblemDocuments.response(
                                     ErrorCode.UNAVAILABLE,
                                     "Too many answers wait to be read; try again.",
                                     info.requestId())
@@ -112,7 +112,7 @@ public final class Router implements HttpHandler {
             return route(exchange, info);
         } catch (ProblemException problem) {
             ApiResponse answer =
-                    Problems.response(
+                    ProblemDocuments.response(
                             problem.code(), message(problem), problem.issues(), info.requestId());
             for (Map.Entry<String, String> header : problem.headers().entrySet()) {
                 answer = answer.withHeader(header.getKey(), header.getValue());
@@ -122,7 +122,7 @@ public final class Router implements HttpHandler {
             if (isFault(failure)) {
                 logFailure(info, failure);
             }
-            return Problems.response(failure.code(), message(failure), info.requestId());
+            return ProblemDocuments.response(failure.code(), message(failure), info.requestId());
         } catch (RequestFailure failure) {
             return bodyFailure(failure, info);
         } catch (IOException | RuntimeException | StackOverflowError failure) {
@@ -130,7 +130,7 @@ public final class Router implements HttpHandler {
                 throw failure;
             }
             logFailure(info, failure);
-            return Problems.response(ErrorCode.INTERNAL, INTERNAL_DETAIL, info.requestId());
+            return ProblemDocuments.response(ErrorCode.INTERNAL, INTERNAL_DETAIL, info.requestId());
         }
     }
 
@@ -192,7 +192,7 @@ public final class Router implements HttpHandler {
     }
 
     private static ApiResponse problem(ErrorCode code, RequestFailure failure, RequestInfo info) {
-        return Problems.response(code, failure.reason(), info.requestId())
+        return ProblemDocuments.response(code, failure.reason(), info.requestId())
                 .withHeader("Connection", "close");
     }
 
@@ -210,7 +210,7 @@ public final class Router implements HttpHandler {
     }
 
     private static void logFailure(RequestInfo info, Throwable failure) {
-        Vital.survive(failure);
+        CriticalThread.survive(failure);
         LOG.log(System.Logger.Level.ERROR, "request " + info.requestId() + " failed", failure);
     }
 }

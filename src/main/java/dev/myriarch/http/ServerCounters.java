@@ -12,8 +12,8 @@ final class ServerCounters {
     final LongAdder requests = new LongAdder();
     final LongAdder badRequests = new LongAdder();
     final LongAdder failedHandshakes = new LongAdder();
-    final UpgradedTurns.Counts arrivals =
-            new UpgradedTurns.Counts(new LongAdder(), new LongAdder());
+    final UpgradedConnectionDriver.Counts arrivals =
+            new UpgradedConnectionDriver.Counts(new LongAdder(), new LongAdder());
 
     /** Requests that the server refused itself, by status, of which there are a dozen. */
     private final Map<Integer, LongAdder> refusedRequests = new ConcurrentHashMap<>();

@@ -19,11 +19,11 @@ record ServerRuntime(
         Optional<TlsIdentity> tls,
         EventLoops loops,
         ServerContext fallback,
-        Guests guests,
+        PreUpgradeConnectionLimiter connectionLimiter,
         PeerMemory memory) {
     /** A connection that was not upgraded is over. */
     void left(HttpConnection connection) {
-        guests.leave(connection);
+        connectionLimiter.leave(connection);
         connections.remove(connection);
     }
 

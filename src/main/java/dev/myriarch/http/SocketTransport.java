@@ -94,9 +94,9 @@ final class SocketTransport implements Transport {
     }
 
     @Override
-    public void join(EventLoop loop, LoopGuest guest) throws IOException {
+    public void join(EventLoop loop, EventLoopHandler loopHandler) throws IOException {
         channel.configureBlocking(false);
-        LoopRegistration joined = loop.add(channel, guest);
+        LoopRegistration joined = loop.add(channel, loopHandler);
         registration = joined;
         // An earlier wake-up could not reach the registration.
         if (woken) {

@@ -47,7 +47,7 @@ public final class StaticFiles implements HttpHandler {
         String method = exchange.getRequestMethod();
         if (!method.equals("GET") && !method.equals("HEAD")) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-            Fallback.text(exchange, 405, "this address takes GET and HEAD");
+            FallbackResponses.text(exchange, 405, "this address takes GET and HEAD");
             return;
         }
         String path = exchange.getRequestURI().getRawPath();
@@ -57,7 +57,7 @@ public final class StaticFiles implements HttpHandler {
         }
         if (path.startsWith(ASSETS) || !send(exchange, INDEX)) {
             exchange.getResponseHeaders().set("Cache-Control", "no-cache");
-            Fallback.text(exchange, 404, "there is no such file");
+            FallbackResponses.text(exchange, 404, "there is no such file");
         }
     }
 

@@ -69,8 +69,8 @@ public final class ThreadHttpServer extends HttpServer {
                         new HttpDate(clock),
                         tls,
                         new EventLoops("http-loop", LOOPS),
-                        new ServerContext(this, "/", Fallback::answer),
-                        new Guests(limits.guests()),
+                        new ServerContext(this, "/", FallbackResponses::answer),
+                        new PreUpgradeConnectionLimiter(limits.guests()),
                         memory);
         watchdog = new Watchdog(connections.open(), watchdogInterval);
     }
@@ -257,7 +257,7 @@ public final class ThreadHttpServer extends HttpServer {
                 runtime.connections().upgraded(),
                 counters.accepted.sum(),
                 counters.refused.sum(),
-                runtime.guests().displaced(),
+                runtime.connectionLimiter().displaced(),
                 counters.requests.sum(),
                 counters.badRequests.sum(),
                 counters.failedHandshakes.sum(),

@@ -25,7 +25,7 @@ public final class TlsIdentity {
 
     private final TlsSettings settings;
     private final InstantSource clock;
-    private final HandshakeGate gate;
+    private final TlsHandshakeLimiter handshakeLimiter;
     private final AtomicReference<Instant> lastCheck;
     private volatile Loaded current;
     // Fingerprint, or message, of what was refused last, which is logged once.
@@ -35,8 +35,8 @@ public final class TlsIdentity {
 
     private record Loaded(String fingerprint, SSLContext context, Instant expiresAt) {}
 
-    TlsIdentity(TlsSettings settings, InstantSource clock, HandshakeGate gate) {
-        this.gate = gate;
+    TlsIdentity(TlsSettings settings, InstantSource clock, TlsHandshakeLimiter handshakeLimiter) {
+        this.handshakeLimiter = handshakeLimiter;
         this.settings = settings;
         this.clock = clock;
         lastCheck = new AtomicReference<>(clock.instant());
@@ -49,7 +49,7 @@ public final class TlsIdentity {
      * @throws TlsFileException when one cannot be used
      */
     public static TlsIdentity load(TlsSettings settings, InstantSource clock) {
-        return new TlsIdentity(settings, clock, new HandshakeGate());
+        return new TlsIdentity(settings, clock, new TlsHandshakeLimiter());
     }
 
     /** When the certificate in use expires. Reads no file. */
@@ -59,7 +59,7 @@ public final class TlsIdentity {
 
     /** TLS over an accepted connection. */
     Transport over(Transport raw) {
-        return new TlsTransport(raw, this::engine, gate);
+        return new TlsTransport(raw, this::engine, handshakeLimiter);
     }
 
     Duration handshakeLimit() {

@@ -33,7 +33,7 @@ final class TlsTransport implements Transport {
 
     private final Transport raw;
     private final Supplier<SSLEngine> engines;
-    private final HandshakeGate gate;
+    private final TlsHandshakeLimiter handshakeLimiter;
     private final ReentrantLock writeLock = new ReentrantLock();
     private final TlsInput input;
     private final TlsLoop loop;
@@ -47,10 +47,10 @@ final class TlsTransport implements Transport {
     /**
      * @param engines asked once, by the thread that opens the connection
      */
-    TlsTransport(Transport raw, Supplier<SSLEngine> engines, HandshakeGate gate) {
+    TlsTransport(Transport raw, Supplier<SSLEngine> engines, TlsHandshakeLimiter handshakeLimiter) {
         this.raw = raw;
         this.engines = engines;
-        this.gate = gate;
+        this.handshakeLimiter = handshakeLimiter;
         input = new TlsInput(raw);
         loop = new TlsLoop(raw, input, writeLock);
     }
@@ -58,8 +58,8 @@ final class TlsTransport implements Transport {
     @Override
     public void open() throws IOException {
         // Before anything is spent on an engine.
-        if (!gate.hasRoomFor(client())) {
-            throw new HandshakeGate.BusyException();
+        if (!handshakeLimiter.hasRoomFor(client())) {
+            throw new TlsHandshakeLimiter.BusyException();
         }
         SSLEngine engine = engines.get();
         // By a client's first step at the gate, the server has done its part already.
@@ -96,8 +96,8 @@ final class TlsTransport implements Transport {
         for (Runnable task = engine.getDelegatedTask();
                 task != null;
                 task = engine.getDelegatedTask()) {
-            if (!(begun ? gate.proceed() : gate.begin(client())).join()) {
-                throw new HandshakeGate.BusyException();
+            if (!(begun ? handshakeLimiter.proceed() : handshakeLimiter.begin(client())).join()) {
+                throw new TlsHandshakeLimiter.BusyException();
             }
             begun = true;
             try {
@@ -106,7 +106,7 @@ final class TlsTransport implements Transport {
                     task.run();
                 }
             } finally {
-                gate.leave();
+                handshakeLimiter.leave();
             }
             if (woken) {
                 throw new EOFException("the handshake took too long");
@@ -258,8 +258,8 @@ final class TlsTransport implements Transport {
     }
 
     @Override
-    public void join(EventLoop eventLoop, LoopGuest guest) throws IOException {
-        raw.join(eventLoop, guest);
+    public void join(EventLoop eventLoop, EventLoopHandler loopHandler) throws IOException {
+        raw.join(eventLoop, loopHandler);
     }
 
     @Override

@@ -34,7 +34,7 @@ interface Transport extends ByteSource {
      *
      * @throws IOException when the connection is closed or the loop has ended
      */
-    void join(EventLoop loop, LoopGuest guest) throws IOException;
+    void join(EventLoop loop, EventLoopHandler loopHandler) throws IOException;
 
     /** The thread that reads is done: the loop reads, until it hands the connection over. */
     void rest();

@@ -101,7 +101,7 @@ public final class UpgradeClient implements AutoCloseable {
         connection.readDeadline(deadline.left());
         connection.write(request, 0, request.length, deadline.left());
         InputBuffer input = new InputBuffer(connection);
-        AnswerHead head = AnswerHead.read(input);
+        ClientResponseHead head = ClientResponseHead.read(input);
         connection.readDeadline(Duration.ZERO);
         if (connection.expired()) {
             throw new IOException("the answer came too late");

@@ -18,7 +18,7 @@ final class UpgradedBytes implements UpgradedConnection {
     private ByteBuffer buffered;
     private Optional<IOException> failure = Optional.empty();
     private boolean ended;
-    private @Nullable Resting resting;
+    private @Nullable IdleConnectionHandler idleHandler;
     private boolean restAsked;
 
     /** While the loop asks {@link #resting}. */
@@ -120,11 +120,11 @@ final class UpgradedBytes implements UpgradedConnection {
     }
 
     @Override
-    public boolean rest(Resting next) {
+    public boolean rest(IdleConnectionHandler next) {
         if (buffered.hasRemaining() || ended || connection.transport().hasInput()) {
             return false;
         }
-        resting = next;
+        idleHandler = next;
         restAsked = true;
         return true;
     }
@@ -140,7 +140,7 @@ final class UpgradedBytes implements UpgradedConnection {
     boolean arrived(ByteBuffer arrived, LoopBuffers buffers) {
         loopBuffers = buffers;
         try {
-            boolean rests = resting().arrived(arrived, buffers.answers().clear());
+            boolean rests = idleHandler().arrived(arrived, buffers.answers().clear());
             if (arrived.hasRemaining()) {
                 buffered = ByteBuffer.allocate(arrived.remaining()).put(arrived).flip();
                 return false;
@@ -164,11 +164,11 @@ final class UpgradedBytes implements UpgradedConnection {
 
     /** The next turn. */
     void resume() throws IOException {
-        resting().resume();
+        idleHandler().resume();
     }
 
-    private Resting resting() {
-        Resting current = resting;
+    private IdleConnectionHandler idleHandler() {
+        IdleConnectionHandler current = idleHandler;
         if (current == null) {
             throw new IllegalStateException("the protocol does not rest");
         }

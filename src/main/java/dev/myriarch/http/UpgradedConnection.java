@@ -43,13 +43,13 @@ public interface UpgradedConnection {
      *
      * @return false when the thread has to go on reading, because something has arrived already
      */
-    default boolean rest(Resting next) {
+    default boolean rest(IdleConnectionHandler next) {
         return false;
     }
 
     /**
-     * Within {@link Resting#arrived}: writes what the peer accepts at once. What it does not is
-     * kept, and goes out before anything that is written later.
+     * Within {@link IdleConnectionHandler#arrived}: writes what the peer accepts at once. What it
+     * does not is kept, and goes out before anything that is written later.
      *
      * @return false when something is kept, which has to be followed by {@link #flush}
      */

@@ -1,6 +1,6 @@
 package dev.myriarch.http;
 
-import dev.myriarch.base.Vital;
+import dev.myriarch.base.CriticalThread;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -29,7 +29,8 @@ final class Watchdog {
                 Thread.ofPlatform()
                         .name("http-watchdog")
                         .daemon(true)
-                        .unstarted(Vital.work("watching deadlines", () -> ended, this::run));
+                        .unstarted(
+                                CriticalThread.work("watching deadlines", () -> ended, this::run));
     }
 
     void start() {

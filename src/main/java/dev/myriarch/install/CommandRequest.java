@@ -77,7 +77,7 @@ public record CommandRequest(
      * @throws RefusedException with everything that is wrong, and none of the values
      */
     static CommandRequest check(Raw raw, Set<Platform> supported, boolean isDevelopment) {
-        List<Finding> findings = new ArrayList<>();
+        List<InstallProblem> findings = new ArrayList<>();
         Optional<Variant> variant = variant(raw, isDevelopment, findings);
         Set<Platform> platforms = platforms(raw, supported, findings);
         checkAttributes(raw.attributes(), findings);
@@ -107,12 +107,12 @@ public record CommandRequest(
                 raw.caFile());
     }
 
-    private static Finding invalid(String path, String message) {
-        return new Finding(Finding.INVALID_VALUE, path, message);
+    private static InstallProblem invalid(String path, String message) {
+        return new InstallProblem(InstallProblem.INVALID_VALUE, path, message);
     }
 
     private static Optional<Variant> variant(
-            Raw raw, boolean isDevelopment, List<Finding> findings) {
+            Raw raw, boolean isDevelopment, List<InstallProblem> findings) {
         Optional<Variant> variant =
                 Arrays.stream(Variant.values())
                         .filter(each -> each.text().equals(raw.variant()))
@@ -121,7 +121,7 @@ public record CommandRequest(
             findings.add(invalid("variant", "must be token_inline, token_file or lab"));
         } else if (variant.get() == Variant.LAB && !isDevelopment) {
             findings.add(
-                    new Finding(
+                    new InstallProblem(
                             "variant_not_available",
                             "variant",
                             "only a development server installs hosts over plain http"));
@@ -130,7 +130,7 @@ public record CommandRequest(
     }
 
     private static Set<Platform> platforms(
-            Raw raw, Set<Platform> supported, List<Finding> findings) {
+            Raw raw, Set<Platform> supported, List<InstallProblem> findings) {
         Set<Platform> platforms = new LinkedHashSet<>();
         for (int i = 0; i < raw.platforms().size(); i++) {
             Optional<Platform> platform =
@@ -138,8 +138,8 @@ public record CommandRequest(
             platform.ifPresent(platforms::add);
             if (platform.isEmpty()) {
                 findings.add(
-                        new Finding(
-                                Finding.PLATFORM_NOT_SUPPORTED,
+                        new InstallProblem(
+                                InstallProblem.PLATFORM_NOT_SUPPORTED,
                                 "platforms[%d]".formatted(i),
                                 "this server installs hosts with " + HostRequest.words(supported)));
             }
@@ -147,7 +147,8 @@ public record CommandRequest(
         return platforms;
     }
 
-    private static void checkAttributes(Map<String, String> attributes, List<Finding> findings) {
+    private static void checkAttributes(
+            Map<String, String> attributes, List<InstallProblem> findings) {
         for (String key : REQUIRED) {
             if (!attributes.containsKey(key)) {
                 findings.add(invalid("attributes." + key, "is required for every host"));
@@ -161,8 +162,8 @@ public record CommandRequest(
                                         text -> findings.add(invalid("attributes." + key, text)));
                     } else {
                         findings.add(
-                                new Finding(
-                                        Finding.UNKNOWN_ATTRIBUTE,
+                                new InstallProblem(
+                                        InstallProblem.UNKNOWN_ATTRIBUTE,
                                         "attributes",
                                         "a command can have "
                                                 + String.join(
@@ -171,7 +172,8 @@ public record CommandRequest(
                 });
     }
 
-    private static void checkTokenFiles(Raw raw, Set<Platform> platforms, List<Finding> findings) {
+    private static void checkTokenFiles(
+            Raw raw, Set<Platform> platforms, List<InstallProblem> findings) {
         Set<String> systems =
                 platforms.stream().map(Platform::os).collect(Collectors.toCollection(TreeSet::new));
         for (String os : systems) {

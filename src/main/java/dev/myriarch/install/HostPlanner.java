@@ -146,15 +146,17 @@ public final class HostPlanner {
                 "the server knows no release %s of %s; see the Releases page"
                         .formatted(chosen.version(), distribution);
         throw chosen.source() == InstallPlan.Source.REQUEST
-                ? RefusedException.invalid(List.of(new Finding(code, "collectorVersion", message)))
+                ? RefusedException.invalid(
+                        List.of(new InstallProblem(code, "collectorVersion", message)))
                 : RefusedException.of(ErrorCode.PRECONDITION_FAILED, code, message);
     }
 
     private void requireAddress() {
-        if (!PlanText.isEndpoint(endpoint) || !PlanText.isFileUrl(publicUrl + "/api")) {
+        if (!InstallPlanFormat.isEndpoint(endpoint)
+                || !InstallPlanFormat.isFileUrl(publicUrl + "/api")) {
             throw RefusedException.of(
                     ErrorCode.PRECONDITION_FAILED,
-                    Finding.SERVER_SETTINGS,
+                    InstallProblem.SERVER_SETTINGS,
                     "server.publicUrl or opamp.path has a character that installers refuse");
         }
     }

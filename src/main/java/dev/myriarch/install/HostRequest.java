@@ -49,20 +49,22 @@ public record HostRequest(
      * @throws RefusedException with everything that is wrong
      */
     public static HostRequest check(Raw raw, Collection<Platform> platforms) {
-        List<Finding> findings = new ArrayList<>();
+        List<InstallProblem> findings = new ArrayList<>();
         Optional<Platform> platform =
                 Platform.of(raw.os().strip(), raw.arch().strip()).filter(platforms::contains);
         if (platform.isEmpty()) {
             findings.add(
-                    new Finding(
-                            Finding.PLATFORM_NOT_SUPPORTED,
+                    new InstallProblem(
+                            InstallProblem.PLATFORM_NOT_SUPPORTED,
                             "os",
                             "this server installs hosts with " + words(platforms)));
         }
         new TreeMap<>(raw.attributes()).forEach((key, value) -> check(key, value, findings));
         Optional<String> fleet = raw.fleet().map(String::strip);
         if (fleet.filter(name -> !ObjectMeta.isName(name)).isPresent()) {
-            findings.add(new Finding(Finding.INVALID_VALUE, "fleet", "not the name of a fleet"));
+            findings.add(
+                    new InstallProblem(
+                            InstallProblem.INVALID_VALUE, "fleet", "not the name of a fleet"));
         }
         Optional<SemanticVersion> version =
                 raw.version().map(String::strip).flatMap(HostRequest::version);
@@ -75,9 +77,9 @@ public record HostRequest(
         return new HostRequest(platform.orElseThrow(), raw.attributes(), fleet, version);
     }
 
-    static Finding notAVersion() {
-        return new Finding(
-                Finding.INVALID_VALUE, "collectorVersion", "not a version such as 0.162.0");
+    static InstallProblem notAVersion() {
+        return new InstallProblem(
+                InstallProblem.INVALID_VALUE, "collectorVersion", "not a version such as 0.162.0");
     }
 
     static String words(Collection<Platform> platforms) {
@@ -91,11 +93,11 @@ public record HostRequest(
     }
 
     /** With other attributes a host could choose its fleet. */
-    private static void check(String key, String value, List<Finding> findings) {
+    private static void check(String key, String value, List<InstallProblem> findings) {
         if (!CommandValues.ATTRIBUTES.containsKey(key) && !key.equals(HOST_NAME)) {
             findings.add(
-                    new Finding(
-                            Finding.UNKNOWN_ATTRIBUTE,
+                    new InstallProblem(
+                            InstallProblem.UNKNOWN_ATTRIBUTE,
                             "attributes",
                             "a new host can only send host.name, site attributes and deployment.environment.name"));
         } else if (value.isEmpty()
@@ -103,8 +105,8 @@ public record HostRequest(
                 || !value.equals(value.strip())
                 || value.chars().anyMatch(Character::isISOControl)) {
             findings.add(
-                    new Finding(
-                            Finding.INVALID_VALUE,
+                    new InstallProblem(
+                            InstallProblem.INVALID_VALUE,
                             "attributes." + key,
                             "must have 1 to %d characters, none of them a control character, and no space at its ends"
                                     .formatted(LONGEST)));

@@ -78,7 +78,7 @@ public final class InstallCommands {
                 shelf.version().orElseThrow(),
                 request.variant() == CommandRequest.Variant.TOKEN_FILE
                         ? Optional.empty()
-                        : Optional.of(CommandText.TOKEN_PLACEHOLDER),
+                        : Optional.of(InstallCommandText.TOKEN_PLACEHOLDER),
                 wanted.stream().map(bundle -> command(bundle, request)).toList());
     }
 
@@ -99,7 +99,8 @@ public final class InstallCommands {
     }
 
     private static RefusedException settings(String message) {
-        return RefusedException.of(ErrorCode.PRECONDITION_FAILED, Finding.SERVER_SETTINGS, message);
+        return RefusedException.of(
+                ErrorCode.PRECONDITION_FAILED, InstallProblem.SERVER_SETTINGS, message);
     }
 
     private static List<Bundle> wanted(Bundles.Shelf shelf, CommandRequest request) {
@@ -128,8 +129,9 @@ public final class InstallCommands {
         return new Command(
                 bundle.name(),
                 ready,
-                CommandText.of(
-                        new CommandText.Facts(server.publicUrl(), bundle.name(), ready.sha256()),
+                InstallCommandText.of(
+                        new InstallCommandText.Facts(
+                                server.publicUrl(), bundle.name(), ready.sha256()),
                         request));
     }
 

@@ -9,11 +9,11 @@ import java.util.Optional;
 /** A host gets no plan, or a person no command; the findings say why. */
 public final class RefusedException extends RuntimeException {
     private final ErrorCode kind;
-    private final transient List<Finding> findings;
+    private final transient List<InstallProblem> findings;
     private final transient Optional<Duration> retryAfter;
 
     private RefusedException(
-            ErrorCode kind, List<Finding> findings, Optional<Duration> retryAfter) {
+            ErrorCode kind, List<InstallProblem> findings, Optional<Duration> retryAfter) {
         super(findings.getFirst().message());
         this.kind = Objects.requireNonNull(kind, "kind");
         this.findings = List.copyOf(findings);
@@ -22,11 +22,11 @@ public final class RefusedException extends RuntimeException {
 
     static RefusedException of(ErrorCode kind, String code, String message) {
         return new RefusedException(
-                kind, List.of(new Finding(code, "", message)), Optional.empty());
+                kind, List.of(new InstallProblem(code, "", message)), Optional.empty());
     }
 
     /** What was sent is wrong. */
-    static RefusedException invalid(List<Finding> findings) {
+    static RefusedException invalid(List<InstallProblem> findings) {
         return new RefusedException(ErrorCode.VALIDATION_FAILED, findings, Optional.empty());
     }
 
@@ -34,7 +34,7 @@ public final class RefusedException extends RuntimeException {
     static RefusedException later(String code, Duration retryAfter, String message) {
         return new RefusedException(
                 ErrorCode.UNAVAILABLE,
-                List.of(new Finding(code, "", message)),
+                List.of(new InstallProblem(code, "", message)),
                 Optional.of(retryAfter));
     }
 
@@ -43,7 +43,7 @@ public final class RefusedException extends RuntimeException {
     }
 
     /** At least one. */
-    public List<Finding> findings() {
+    public List<InstallProblem> findings() {
         return findings;
     }
 

@@ -124,7 +124,7 @@ final class VersionRule {
         }
         throw RefusedException.invalid(
                 List.of(
-                        new Finding(
+                        new InstallProblem(
                                 "version_not_allowed",
                                 "collectorVersion",
                                 "the fleet %s has %s, and Git allows no host to have this one"

@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl;
 
 import dev.myriarch.base.Value;
-import dev.myriarch.myrctl.remote.Fields;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 final class ActionCommand implements Callable<Integer> {
     private static final String AGENT = "agent";
 
-    private final Surroundings surroundings;
+    private final CliContext cli;
     private final String command;
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "The action to run.")
@@ -44,18 +44,18 @@ final class ActionCommand implements Callable<Integer> {
     private @Nullable String reason;
 
     @Mixin private final ServerOptions options = new ServerOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
-    private ActionCommand(Surroundings surroundings, String command) {
-        this.surroundings = surroundings;
+    private ActionCommand(CliContext cli, String command) {
+        this.cli = cli;
         this.command = command;
     }
 
     /**
      * @param about what the actions do, for people
      */
-    static CommandLine create(Surroundings surroundings, String command, String about) {
-        CommandLine line = new CommandLine(new ActionCommand(surroundings, command));
+    static CommandLine create(CliContext cli, String command, String about) {
+        CommandLine line = new CommandLine(new ActionCommand(cli, command));
         line.getCommandSpec()
                 .name(command)
                 .usageMessage()
@@ -69,7 +69,7 @@ final class ActionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("text");
+        boolean json = outputFormat.isJson("text");
         ServerAction wanted =
                 ServerAction.of(command).stream()
                         .filter(each -> each.text().equals(action))
@@ -86,16 +86,14 @@ final class ActionCommand implements Callable<Integer> {
             throw CommandException.trouble(
                     "%s %s takes no reason: leave out --reason".formatted(command, action));
         }
-        try (Server server = options.connect(surroundings)) {
+        try (RestClient server = options.connect(cli)) {
             Map<String, String> path = new HashMap<>(call.path());
             if (command.equals(AGENT)) {
-                path.computeIfPresent("id", (_, given) -> AgentName.id(server, given));
+                path.computeIfPresent("id", (_, given) -> AgentIdResolver.id(server, given));
             }
             Value done = server.post(wanted.operation(), path, new Value.Mapping(call.body()));
-            String message = Answers.plain(Fields.text(done, "message"));
-            surroundings
-                    .out()
-                    .println(json ? Answers.json(done) : message.isEmpty() ? "done" : message);
+            String message = OutputText.plain(ResponseFields.text(done, "message"));
+            cli.out().println(json ? OutputText.json(done) : message.isEmpty() ? "done" : message);
             return 0;
         }
     }

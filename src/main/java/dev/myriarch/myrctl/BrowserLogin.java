@@ -6,8 +6,8 @@ import dev.myriarch.base.Sha256;
 import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.myrctl.remote.Access;
-import dev.myriarch.myrctl.remote.Fields;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,10 +33,10 @@ final class BrowserLogin {
     private static final Pattern CODE =
             Pattern.compile("GET /\\?code=([A-Za-z0-9_-]{20,100}) HTTP/1\\.1\r\n");
 
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
-    BrowserLogin(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    BrowserLogin(CliContext cli) {
+        this.cli = cli;
     }
 
     /**
@@ -45,7 +45,7 @@ final class BrowserLogin {
      * @param access to the server, without a token
      */
     Secret token(Access access) {
-        try (Server server = ServerOptions.open(surroundings, access)) {
+        try (RestClient server = ServerOptions.open(cli, access)) {
             server.get(Operation.GET_AUTH_CONFIG, Map.of(), List.of());
         }
         byte[] random = new byte[32];
@@ -55,15 +55,14 @@ final class BrowserLogin {
                 Base64Url.encode(Sha256.digest(verifier.getBytes(StandardCharsets.US_ASCII)));
         String code;
         try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
-            surroundings
-                    .err()
+            cli.err()
                     .println(
                             "open this address in a browser on this machine:\n%s/program?port=%d&challenge=%s"
                                     .formatted(
                                             access.server().toString().replaceAll("/+$", ""),
                                             socket.getLocalPort(),
                                             challenge));
-            surroundings.err().flush();
+            cli.err().flush();
             code = await(socket);
         } catch (SocketTimeoutException late) {
             throw CommandException.trouble(
@@ -72,13 +71,13 @@ final class BrowserLogin {
         } catch (IOException e) {
             throw CommandException.trouble("the browser cannot return to this program: " + e);
         }
-        try (Server server = ServerOptions.open(surroundings, access)) {
+        try (RestClient server = ServerOptions.open(cli, access)) {
             Value session =
                     server.post(
                             Operation.PROGRAM_LOGIN,
                             Map.of(),
                             Value.ofTexts(Map.of("code", code, "verifier", verifier)));
-            return new Secret(Fields.text(session, "token"));
+            return new Secret(ResponseFields.text(session, "token"));
         }
     }
 

@@ -16,15 +16,15 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class CompletionCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
-    CompletionCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    CompletionCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        surroundings.out().print(AutoComplete.bash("myrctl", Myrctl.whole(surroundings)));
+        cli.out().print(AutoComplete.bash("myrctl", Myrctl.whole(cli)));
         return 0;
     }
 }

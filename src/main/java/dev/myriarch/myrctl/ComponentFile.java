@@ -71,7 +71,8 @@ final class ComponentFile {
                     YamlReader.read(in.readNBytes(limits.maximumBytes() + 1), limits);
             return documents.isEmpty() ? Value.ofNull() : documents.getFirst().toValue();
         } catch (IOException e) {
-            throw CommandException.trouble("%s cannot be read: %s".formatted(shown, Reasons.of(e)));
+            throw CommandException.trouble(
+                    "%s cannot be read: %s".formatted(shown, FileErrors.of(e)));
         } catch (YamlException e) {
             throw CommandException.trouble(
                     "%s:%d:%d: %s: %s"

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class ContextCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(
             index = "0",
@@ -29,19 +29,18 @@ final class ContextCommand implements Callable<Integer> {
     @Option(names = "--remove", description = "Removes the context and its token instead.")
     private boolean remove;
 
-    ContextCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    ContextCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        ContextFile file = ServerOptions.contexts(surroundings);
+        ContextFile file = ServerOptions.contexts(cli);
         ContextFile.Contexts contexts = file.read();
         if (name == null) {
             contexts.all()
                     .forEach((each, access) ->
-                            surroundings
-                                    .out()
+                            cli.out()
                                     .println(
                                             "%s %s  %s"
                                                     .formatted(

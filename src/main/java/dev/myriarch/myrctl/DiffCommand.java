@@ -30,9 +30,9 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class DiffCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
     @Mixin private final DiffSides sides = new DiffSides();
 
     @Option(
@@ -64,23 +64,21 @@ final class DiffCommand implements Callable<Integer> {
             description = "Whether a difference gives exit code 1 (default: true).")
     private boolean exitCode = true;
 
-    DiffCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    DiffCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        String form = answer.choice(List.of("text", "json", "markdown"));
+        String form = outputFormat.choice(List.of("text", "json", "markdown"));
         Optional<ComponentSet> known =
                 Optional.ofNullable(components)
-                        .map(file ->
-                                ComponentFile.read(surroundings.resolve(file), file.toString()));
-        DiffSides.Snapshots both = sides.read(surroundings, known);
+                        .map(file -> ComponentFile.read(cli.resolve(file), file.toString()));
+        DiffSides.Snapshots both = sides.read(cli, known);
         Snapshot before = both.before();
         Snapshot after = both.after();
         if (after.fleets().isEmpty() && !before.fleets().isEmpty()) {
-            surroundings
-                    .err()
+            cli.err()
                     .println(
                             "every fleet is gone: a server holds this back until an administrator"
                                     + " confirms it");
@@ -88,10 +86,9 @@ final class DiffCommand implements Callable<Integer> {
         FleetCounts counts = new FleetCounts();
         List<RenderingChange> changes = changes(before, after, known, counts);
         switch (form) {
-            case "json" ->
-                    surroundings.out().println(Json.write(value(before, after, changes, counts)));
-            case "markdown" -> surroundings.out().print(RenderingChange.markdown(changes, counts));
-            default -> surroundings.out().print(RenderingChange.text(changes, counts, stat));
+            case "json" -> cli.out().println(Json.write(value(before, after, changes, counts)));
+            case "markdown" -> cli.out().print(RenderingChange.markdown(changes, counts));
+            default -> cli.out().print(RenderingChange.text(changes, counts, stat));
         }
         return changes.isEmpty() || !exitCode ? 0 : CommandException.NEGATIVE;
     }

@@ -48,14 +48,14 @@ final class DiffSides {
     /**
      * @throws CommandException when one of them cannot be read or is not valid
      */
-    Snapshots read(Surroundings surroundings, Optional<ComponentSet> components) {
+    Snapshots read(CliContext cli, Optional<ComponentSet> components) {
         Optional<String> first = arguments.stream().findFirst();
         if (base != null) {
             if (arguments.size() > 1) {
                 throw CommandException.trouble("--base takes one folder, not two");
             }
-            Path folder = first.map(Path::of).orElseGet(surroundings::repository);
-            return new Reading(surroundings, components, folder)
+            Path folder = first.map(Path::of).orElseGet(cli::repository);
+            return new Reading(cli, components, folder)
                     .revisions(base, Optional.ofNullable(head), false);
         }
         if (head != null) {
@@ -65,10 +65,10 @@ final class DiffSides {
             throw CommandException.trouble(
                     "compare with what? Name a folder, two revisions as A..B, or --base REV");
         }
-        Path second = arguments.size() > 1 ? Path.of(arguments.get(1)) : surroundings.repository();
-        boolean isFolder = Files.isDirectory(surroundings.resolve(Path.of(first.get())));
+        Path second = arguments.size() > 1 ? Path.of(arguments.get(1)) : cli.repository();
+        boolean isFolder = Files.isDirectory(cli.resolve(Path.of(first.get())));
         if (first.get().contains(RANGE) && !isFolder) {
-            return new Reading(surroundings, components, second).range(first.get());
+            return new Reading(cli, components, second).range(first.get());
         }
         if (!isFolder) {
             throw CommandException.trouble(
@@ -76,14 +76,13 @@ final class DiffSides {
                             .formatted(first.get(), first.get()));
         }
         return new Snapshots(
-                new Reading(surroundings, components, Path.of(first.get())).asItIs(),
-                new Reading(surroundings, components, second).asItIs());
+                new Reading(cli, components, Path.of(first.get())).asItIs(),
+                new Reading(cli, components, second).asItIs());
     }
 
-    private record Reading(
-            Surroundings surroundings, Optional<ComponentSet> components, Path folder) {
+    private record Reading(CliContext cli, Optional<ComponentSet> components, Path folder) {
         Snapshot asItIs() {
-            return valid(Repository.read(surroundings, folder, components));
+            return valid(Repository.read(cli, folder, components));
         }
 
         Snapshots range(String range) {
@@ -105,8 +104,7 @@ final class DiffSides {
         Snapshots revisions(String from, Optional<String> to, boolean parted) {
             try {
                 GitRevisions git =
-                        new GitRevisions(
-                                "git", surroundings.resolve(folder), RepositoryLimits.DEFAULT);
+                        new GitRevisions("git", cli.resolve(folder), RepositoryLimits.DEFAULT);
                 String first = git.commit(from);
                 Optional<String> second = to.map(git::commit);
                 String start = parted ? git.mergeBase(first, second.orElseThrow()) : first;
@@ -119,7 +117,7 @@ final class DiffSides {
         }
 
         private Snapshot revision(GitRevisions git, String commit) {
-            String shown = surroundings.shown(folder);
+            String shown = cli.shown(folder);
             String name = commit.substring(0, Math.min(12, commit.length())) + ":" + shown;
             return valid(Repository.of(name, git.read(commit), components));
         }

@@ -28,9 +28,9 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class ExplainCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
     @Mixin private final AgentOptions agents = new AgentOptions();
 
@@ -53,19 +53,16 @@ final class ExplainCommand implements Callable<Integer> {
                             + " the current folder).")
     private @Nullable Path folder;
 
-    ExplainCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    ExplainCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("text");
+        boolean json = outputFormat.isJson("text");
         if (agents.isGiven()) {
             String path = code == null || code.equals("all") ? "" : code;
-            return new ValueExplanation(
-                            surroundings,
-                            folder == null ? surroundings.repository() : folder,
-                            agents)
+            return new ValueExplanation(cli, folder == null ? cli.repository() : folder, agents)
                     .print(path, json);
         }
         if (code == null) {
@@ -74,14 +71,14 @@ final class ExplainCommand implements Callable<Integer> {
         }
         Optional<FieldExplanation> field = FieldExplanation.of(code);
         if (field.isPresent()) {
-            surroundings.out().print(json ? field.get().json() : field.get().text());
+            cli.out().print(json ? field.get().json() : field.get().text());
             return 0;
         }
         IssueCode found = issueCode(code.toLowerCase(Locale.ROOT));
         if (json) {
-            surroundings.out().println(Json.write(value(found)));
+            cli.out().println(Json.write(value(found)));
         } else {
-            print(surroundings.out(), found);
+            print(cli.out(), found);
         }
         return 0;
     }
@@ -101,7 +98,7 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private void list(boolean json) {
-        PrintWriter out = surroundings.out();
+        PrintWriter out = cli.out();
         if (json) {
             Map<String, Value> fields = new LinkedHashMap<>();
             fields.put("formatVersion", Value.of("1.0"));

@@ -38,9 +38,9 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class FmtCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
     @Parameters(
             arity = "0..*",
@@ -56,8 +56,8 @@ final class FmtCommand implements Callable<Integer> {
     @Option(names = "--diff", description = "Shows the changes without making them.")
     private boolean diff;
 
-    FmtCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    FmtCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     /** The outcome for a file. */
@@ -80,17 +80,17 @@ final class FmtCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("text");
+        boolean json = outputFormat.isJson("text");
         List<Result> results = new ArrayList<>();
-        for (Path path : paths.isEmpty() ? List.of(surroundings.repository()) : paths) {
-            if (Files.isDirectory(surroundings.resolve(path))) {
+        for (Path path : paths.isEmpty() ? List.of(cli.repository()) : paths) {
+            if (Files.isDirectory(cli.resolve(path))) {
                 addFolder(results, path);
             } else {
-                results.add(result(path, RepositoryFiles.single(surroundings, path)));
+                results.add(result(path, RepositoryFiles.single(cli, path)));
             }
         }
         if (json) {
-            surroundings.out().println(Json.write(value(results)));
+            cli.out().println(Json.write(value(results)));
         } else {
             print(results);
         }
@@ -104,12 +104,12 @@ final class FmtCommand implements Callable<Integer> {
     }
 
     private void addFolder(List<Result> results, Path folder) {
-        RepositorySource.Fetch.Content content = RepositoryFiles.read(surroundings, folder);
+        RepositorySource.Fetch.Content content = RepositoryFiles.read(cli, folder);
         for (Issue issue : content.issues()) {
             Path place = issue.file().isEmpty() ? folder : folder.resolve(issue.file());
             results.add(
                     new Result(
-                            surroundings.shown(place),
+                            cli.shown(place),
                             new Outcome.Failed(0, 0, issue.code() + ": " + issue.message())));
         }
         for (RepositoryFile file : content.files()) {
@@ -118,7 +118,7 @@ final class FmtCommand implements Callable<Integer> {
     }
 
     private Result result(Path path, RepositoryFile file) {
-        String shown = surroundings.shown(path);
+        String shown = cli.shown(path);
         try {
             String after = YamlFormatter.format(file.content(), FmtCommand::order);
             String before = new String(file.content(), StandardCharsets.UTF_8);
@@ -142,7 +142,7 @@ final class FmtCommand implements Callable<Integer> {
             return new Outcome.Formatted();
         }
         if (!check && !diff) {
-            RepositoryFiles.replace(surroundings.resolve(path), after);
+            RepositoryFiles.replace(cli.resolve(path), after);
         }
         return new Outcome.Changed(line.get(), diff ? LineDiff.hunks(before, after) : "");
     }
@@ -158,18 +158,16 @@ final class FmtCommand implements Callable<Integer> {
                 case Outcome.Formatted _ -> {}
                 case Outcome.Changed(int line, String hunks) -> {
                     changed++;
-                    surroundings
-                            .out()
+                    cli.out()
                             .println(
                                     check
                                             ? "%s:%d:1: not formatted"
                                                     .formatted(result.shown(), line)
                                             : result.shown() + (diff ? ":" : ""));
-                    surroundings.out().print(hunks);
+                    cli.out().print(hunks);
                 }
                 case Outcome.Failed(int line, int column, String message) ->
-                        surroundings
-                                .err()
+                        cli.err()
                                 .println(
                                         "%s%s: %s"
                                                 .formatted(
@@ -179,8 +177,7 @@ final class FmtCommand implements Callable<Integer> {
             }
         }
         if (check) {
-            surroundings
-                    .err()
+            cli.err()
                     .println(
                             changed == 0
                                     ? "%d files are formatted".formatted(results.size())

@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl;
 
 import dev.myriarch.base.Value;
-import dev.myriarch.myrctl.remote.Fields;
-import dev.myriarch.myrctl.remote.Server;
-import dev.myriarch.myrctl.remote.Server.Parameter;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ final class GetCommand implements Callable<Integer> {
     private static final int LARGEST_PAGE = 500;
     private static final List<String> FORMS = List.of("table", "wide", "json", "csv", "name");
 
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(
             index = "0",
@@ -70,28 +70,27 @@ final class GetCommand implements Callable<Integer> {
     private String timeout = "24h";
 
     @Mixin private final ServerOptions options = new ServerOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
-    GetCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    GetCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        String form = answer.choice(FORMS);
-        Columns columns = Columns.of(list);
+        String form = outputFormat.choice(FORMS);
+        ResourceTable resourceTable = ResourceTable.of(list);
         if (limit < 1) {
             throw CommandException.trouble("--limit must be at least 1");
         }
-        try (Server server = options.connect(surroundings)) {
+        try (RestClient server = options.connect(cli)) {
             if (watch) {
-                return watch(server, columns, form);
+                return watch(server, resourceTable, form);
             }
-            Found found = find(server, columns);
-            surroundings.out().print(print(form, columns, found));
+            Found found = find(server, resourceTable);
+            cli.out().print(print(form, resourceTable, found));
             if (found.total() > found.items().size()) {
-                surroundings
-                        .err()
+                cli.err()
                         .println(
                                 "%d of %d; --all shows the rest"
                                         .formatted(found.items().size(), found.total()));
@@ -101,58 +100,61 @@ final class GetCommand implements Callable<Integer> {
     }
 
     /** Ends with the time, or with the program. */
-    private int watch(Server server, Columns columns, String form) {
+    private int watch(RestClient server, ResourceTable resourceTable, String form) {
         Map<String, List<String>> known = new HashMap<>();
         return new RolloutWatch(RolloutCommand.duration(timeout))
                 .until(
                         "stopped watching after " + timeout,
                         () -> {
-                            List<Value> items = find(server, columns).items();
-                            List<String> lines = lines(form, columns, items);
+                            List<Value> items = find(server, resourceTable).items();
+                            List<String> lines = lines(form, resourceTable, items);
                             int titles = lines.size() - items.size();
                             if (known.isEmpty() && !items.isEmpty() && titles > 0) {
-                                surroundings.out().println(lines.getFirst());
+                                cli.out().println(lines.getFirst());
                             }
                             for (int index = 0; index < items.size(); index++) {
                                 Value item = items.get(index);
                                 List<String> said =
                                         form.equals("name")
                                                 ? List.of()
-                                                : columns.cells(item, !form.equals("table"));
-                                if (!said.equals(known.put(columns.nameOf(item), said))) {
-                                    surroundings.out().println(lines.get(index + titles));
+                                                : resourceTable.cells(item, !form.equals("table"));
+                                if (!said.equals(known.put(resourceTable.nameOf(item), said))) {
+                                    cli.out().println(lines.get(index + titles));
                                 }
                             }
-                            surroundings.out().flush();
+                            cli.out().flush();
                             return Optional.empty();
                         });
     }
 
     /** One for each item, behind the titles where the form has them. */
-    private static List<String> lines(String form, Columns columns, List<Value> items) {
+    private static List<String> lines(String form, ResourceTable resourceTable, List<Value> items) {
         return form.equals("json")
-                ? items.stream().map(Answers::json).toList()
-                : print(form, columns, new Found(items, items.size())).lines().toList();
+                ? items.stream().map(OutputText::json).toList()
+                : print(form, resourceTable, new Found(items, items.size())).lines().toList();
     }
 
-    private Found find(Server server, Columns columns) {
-        return columns.isPaged() ? pages(server, columns) : whole(server, columns);
+    private Found find(RestClient server, ResourceTable resourceTable) {
+        return resourceTable.isPaged()
+                ? pages(server, resourceTable)
+                : whole(server, resourceTable);
     }
 
     private record Found(List<Value> items, long total) {}
 
-    private Found whole(Server server, Columns columns) {
-        Value answer = server.get(columns.operation(), Map.of(), parameters());
-        List<Value> items = Fields.list(answer, "items");
+    private Found whole(RestClient server, ResourceTable resourceTable) {
+        Value answer = server.get(resourceTable.operation(), Map.of(), parameters());
+        List<Value> items = ResponseFields.list(answer, "items");
         return new Found(
                 all ? items : items.subList(0, Math.min(limit, items.size())), items.size());
     }
 
-    private Found pages(Server server, Columns columns) {
+    private Found pages(RestClient server, ResourceTable resourceTable) {
         List<Value> items = new ArrayList<>();
         int most = all ? Integer.MAX_VALUE : limit;
         boolean grows =
-                columns.operation().query().stream().anyMatch(each -> each.name().equals("after"));
+                resourceTable.operation().query().stream()
+                        .anyMatch(each -> each.name().equals("after"));
         while (true) {
             int size = Math.min(LARGEST_PAGE, most - items.size());
             List<Parameter> query = new ArrayList<>(parameters());
@@ -160,12 +162,12 @@ final class GetCommand implements Callable<Integer> {
             // What begins meanwhile would otherwise push rollouts onto the next page.
             query.add(
                     grows && !items.isEmpty()
-                            ? new Parameter("after", Fields.text(items.getLast(), "id"))
+                            ? new Parameter("after", ResponseFields.text(items.getLast(), "id"))
                             : new Parameter("offset", String.valueOf(items.size())));
-            Value page = server.get(columns.operation(), Map.of(), query);
-            List<Value> found = Fields.list(page, "items");
+            Value page = server.get(resourceTable.operation(), Map.of(), query);
+            List<Value> found = ResponseFields.list(page, "items");
             items.addAll(found);
-            long total = Fields.number(page, "total");
+            long total = ResponseFields.number(page, "total");
             if (found.isEmpty() || items.size() >= Math.min(most, total)) {
                 return new Found(items, total);
             }
@@ -186,21 +188,22 @@ final class GetCommand implements Callable<Integer> {
         return parameters;
     }
 
-    private static String print(String form, Columns columns, Found found) {
+    private static String print(String form, ResourceTable resourceTable, Found found) {
         return switch (form) {
             case "json" -> {
                 Map<String, Value> fields = new LinkedHashMap<>();
                 fields.put("total", Value.of(found.total()));
                 fields.put("items", new Value.Sequence(found.items()));
-                yield Answers.json(new Value.Mapping(fields)) + "\n";
+                yield OutputText.json(new Value.Mapping(fields)) + "\n";
             }
-            case "csv" -> columns.csv(found.items());
+            case "csv" -> resourceTable.csv(found.items());
             case "name" -> {
                 StringBuilder names = new StringBuilder();
-                found.items().forEach(each -> names.append(columns.nameOf(each)).append('\n'));
+                found.items()
+                        .forEach(each -> names.append(resourceTable.nameOf(each)).append('\n'));
                 yield names.toString();
             }
-            default -> columns.table(found.items(), form.equals("wide"));
+            default -> resourceTable.table(found.items(), form.equals("wide"));
         };
     }
 }

@@ -27,13 +27,13 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class GraphCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Mixin private final RepositoryOptions repository = new RepositoryOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
-    GraphCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    GraphCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     /**
@@ -44,10 +44,8 @@ final class GraphCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("mermaid");
-        return repository
-                .read(surroundings)
-                .use(surroundings, "graph", snapshot -> draw(snapshot, json));
+        boolean json = outputFormat.isJson("mermaid");
+        return repository.read(cli).use(cli, "graph", snapshot -> draw(snapshot, json));
     }
 
     private int draw(Snapshot snapshot, boolean json) {
@@ -59,7 +57,7 @@ final class GraphCommand implements Callable<Integer> {
             }
         }
         edges.forEach(edge -> nodes.add(edge.to()));
-        surroundings.out().print(json ? json(nodes, edges) : mermaid(List.copyOf(nodes), edges));
+        cli.out().print(json ? json(nodes, edges) : mermaid(List.copyOf(nodes), edges));
         return 0;
     }
 

@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
 final class ImportCommand implements Callable<Integer> {
     private static final String POLICY = "policies/default.yaml";
 
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(
             arity = "1..*",
@@ -79,8 +79,8 @@ final class ImportCommand implements Callable<Integer> {
                             + " documented one).")
     private @Nullable String collectorVersion;
 
-    ImportCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    ImportCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
@@ -93,12 +93,12 @@ final class ImportCommand implements Callable<Integer> {
             String wanted = name == null ? SourceNames.common(group) : SourceNames.label(name);
             files.putAll(new Adoption(SourceNames.unique(wanted, taken), group, version).files());
         }
-        Path root = surroundings.resolve(folder);
+        Path root = cli.resolve(folder);
         for (String file : files.keySet()) {
             if (Files.exists(root.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
                 throw CommandException.negative(
                         "%s already exists; nothing was written"
-                                .formatted(surroundings.shown(folder.resolve(file))));
+                                .formatted(cli.shown(folder.resolve(file))));
             }
         }
         if (lacksDefaultPolicy(root)) {
@@ -109,15 +109,12 @@ final class ImportCommand implements Callable<Integer> {
         boolean same = compare(sources, files);
         files.forEach((file, text) -> {
             InitCommand.write(root.resolve(file), text.getBytes(StandardCharsets.UTF_8));
-            surroundings.out().println("wrote " + surroundings.shown(folder.resolve(file)));
+            cli.out().println("wrote " + cli.shown(folder.resolve(file)));
         });
-        surroundings
-                .out()
+        cli.out()
                 .println(
                         "next: edit the selectors in %s to match your agents, then run \"myrctl validate %s\""
-                                .formatted(
-                                        surroundings.shown(folder.resolve("fleets")),
-                                        surroundings.shown(folder)));
+                                .formatted(cli.shown(folder.resolve("fleets")), cli.shown(folder)));
         return same ? 0 : CommandException.NEGATIVE;
     }
 
@@ -139,8 +136,8 @@ final class ImportCommand implements Callable<Integer> {
         List<String> names = SourceNames.of(paths);
         List<Source> sources = new ArrayList<>();
         for (Path path : paths) {
-            String shown = surroundings.shown(path);
-            RepositoryFile file = RepositoryFiles.single(surroundings, path);
+            String shown = cli.shown(path);
+            RepositoryFile file = RepositoryFiles.single(cli, path);
             try {
                 sources.add(Source.read(shown, names.get(sources.size()), file.content()));
             } catch (YamlException e) {
@@ -162,8 +159,7 @@ final class ImportCommand implements Callable<Integer> {
         for (Source source : sources) {
             Optional<String> problem = problem(snapshot, source);
             same &= problem.isEmpty();
-            surroundings
-                    .out()
+            cli.out()
                     .println(
                             problem.map(text -> source.file() + ": " + text)
                                     .orElse(
@@ -171,8 +167,7 @@ final class ImportCommand implements Callable<Integer> {
                                                     .formatted(source.file(), source.name())));
             PlainSecrets.in(source.value())
                     .forEach(path ->
-                            surroundings
-                                    .err()
+                            cli.err()
                                     .println(
                                             "%s: %s holds a secret; put ${env:NAME} there before you commit"
                                                     .formatted(source.file(), path)));

@@ -40,7 +40,7 @@ final class InitCommand implements Callable<Integer> {
     /** In the sample agent: settings are checked best for the release that is described best. */
     private static final String VERSION = "COLLECTOR_VERSION";
 
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(
             index = "0",
@@ -69,13 +69,13 @@ final class InitCommand implements Callable<Integer> {
         }
     }
 
-    InitCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    InitCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        Path root = surroundings.resolve(folder);
+        Path root = cli.resolve(folder);
         List<String> files = new ArrayList<>(FILES);
         if (!ci.file.isEmpty()) {
             files.add(ci.file);
@@ -84,18 +84,17 @@ final class InitCommand implements Callable<Integer> {
             if (Files.exists(root.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
                 throw CommandException.negative(
                         "%s already exists; nothing was written"
-                                .formatted(surroundings.shown(folder.resolve(file))));
+                                .formatted(cli.shown(folder.resolve(file))));
             }
         }
         for (String file : files) {
             write(root.resolve(file), resource(file));
-            surroundings.out().println(surroundings.shown(folder.resolve(file)));
+            cli.out().println(cli.shown(folder.resolve(file)));
         }
-        surroundings
-                .out()
+        cli.out()
                 .println(
                         "next: run \"myrctl validate %s\""
-                                .formatted(surroundings.shown(folder.resolve("gitops"))));
+                                .formatted(cli.shown(folder.resolve("gitops"))));
         return 0;
     }
 
@@ -111,7 +110,7 @@ final class InitCommand implements Callable<Integer> {
                     .getBytes(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw CommandException.trouble(
-                    "%s cannot be read from the program: %s".formatted(name, Reasons.of(e)));
+                    "%s cannot be read from the program: %s".formatted(name, FileErrors.of(e)));
         }
     }
 
@@ -123,7 +122,7 @@ final class InitCommand implements Callable<Integer> {
             throw CommandException.negative("%s already exists".formatted(file));
         } catch (IOException e) {
             throw CommandException.trouble(
-                    "%s cannot be written: %s".formatted(file, Reasons.of(e)));
+                    "%s cannot be written: %s".formatted(file, FileErrors.of(e)));
         }
     }
 }

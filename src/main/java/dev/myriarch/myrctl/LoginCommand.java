@@ -5,8 +5,8 @@ import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.myrctl.remote.Access;
 import dev.myriarch.myrctl.remote.ContextFile;
-import dev.myriarch.myrctl.remote.Fields;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 final class LoginCommand implements Callable<Integer> {
     private static final int LONGEST_TOKEN = 4096;
 
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(
             index = "0",
@@ -64,33 +64,32 @@ final class LoginCommand implements Callable<Integer> {
                     "CA certificates (PEM) to trust for this server instead of the system CAs.")
     private @Nullable Path caFile;
 
-    LoginCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    LoginCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        Optional<Path> authorities = Optional.ofNullable(caFile).map(surroundings::resolve);
+        Optional<Path> authorities = Optional.ofNullable(caFile).map(cli::resolve);
         URI address = ServerOptions.address(url);
         Secret token =
                 browser
-                        ? new BrowserLogin(surroundings)
+                        ? new BrowserLogin(cli)
                                 .token(new Access(address, new Secret(""), authorities))
                         : token();
         Access access = new Access(address, token, authorities);
-        try (Server server = ServerOptions.open(surroundings, access)) {
+        try (RestClient server = ServerOptions.open(cli, access)) {
             Value me = server.get(Operation.GET_ME, Map.of(), List.of());
             String context = Optional.ofNullable(name).orElse(access.server().getHost());
-            ContextFile file = ServerOptions.contexts(surroundings);
+            ContextFile file = ServerOptions.contexts(cli);
             file.write(file.read().with(context, access));
-            surroundings
-                    .out()
+            cli.out()
                     .println(
                             "signed in to %s as %s (%s), context %s"
                                     .formatted(
                                             access.server(),
-                                            Fields.text(me, "name"),
-                                            Fields.text(me, "role"),
+                                            ResponseFields.text(me, "name"),
+                                            ResponseFields.text(me, "role"),
                                             context));
             return 0;
         }
@@ -98,11 +97,10 @@ final class LoginCommand implements Callable<Integer> {
 
     private Secret token() {
         if (tokenFile != null) {
-            return ServerOptions.tokenOf(surroundings.resolve(tokenFile));
+            return ServerOptions.tokenOf(cli.resolve(tokenFile));
         }
         Secret token =
-                surroundings
-                        .variable(ServerOptions.TOKEN)
+                cli.variable(ServerOptions.TOKEN)
                         .map(text -> new Secret(text.strip()))
                         .orElseGet(this::typed);
         if (token.reveal().isEmpty()) {
@@ -115,7 +113,7 @@ final class LoginCommand implements Callable<Integer> {
 
     private Secret typed() {
         try {
-            byte[] input = surroundings.in().readNBytes(LONGEST_TOKEN);
+            byte[] input = cli.in().readNBytes(LONGEST_TOKEN);
             return new Secret(new String(input, StandardCharsets.UTF_8).strip());
         } catch (IOException e) {
             throw CommandException.trouble("standard input cannot be read: " + e);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class ManualCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(
             index = "0",
@@ -26,13 +26,13 @@ final class ManualCommand implements Callable<Integer> {
             description = "The command (default: myrctl itself).")
     private @Nullable String command;
 
-    ManualCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    ManualCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        CommandLine whole = Myrctl.whole(surroundings);
+        CommandLine whole = Myrctl.whole(cli);
         CommandLine wanted =
                 Optional.ofNullable(command)
                         .map(name ->
@@ -42,7 +42,7 @@ final class ManualCommand implements Callable<Integer> {
                                                         "there is no command \"%s\""
                                                                 .formatted(name))))
                         .orElse(whole);
-        surroundings.out().print(ManualPage.of(wanted));
+        cli.out().print(ManualPage.of(wanted));
         return 0;
     }
 }

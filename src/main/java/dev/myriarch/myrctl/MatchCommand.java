@@ -28,32 +28,30 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class MatchCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Mixin private final RepositoryOptions repository = new RepositoryOptions();
     @Mixin private final AgentOptions agents = new AgentOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
-    MatchCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    MatchCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("text");
-        return repository
-                .read(surroundings)
-                .use(surroundings, "match", snapshot -> match(snapshot, json));
+        boolean json = outputFormat.isJson("text");
+        return repository.read(cli).use(cli, "match", snapshot -> match(snapshot, json));
     }
 
     private int match(Snapshot snapshot, boolean json) {
-        AgentOptions.Agent agent = agents.agent(snapshot, repository.components(surroundings));
+        AgentOptions.Agent agent = agents.agent(snapshot, repository.components(cli));
         Map<String, String> view = agent.context().attributes();
         FleetMatcher.Match match = FleetMatcher.match(snapshot.fleets(), view);
         List<FleetVerdict> verdicts = verdicts(snapshot, agent);
         List<Rollouts> rollouts = rollouts(snapshot, match, agent);
         if (json) {
-            surroundings.out().println(Json.write(value(match, verdicts, view, rollouts)));
+            cli.out().println(Json.write(value(match, verdicts, view, rollouts)));
         } else {
             print(match, verdicts);
             rollouts.forEach(this::print);
@@ -96,14 +94,12 @@ final class MatchCommand implements Callable<Integer> {
     }
 
     private void print(Rollouts rollouts) {
-        surroundings
-                .out()
+        cli.out()
                 .println(
                         "rollouts of %s (policy %s):"
                                 .formatted(rollouts.kinds(), rollouts.forecast().policy()));
         for (WaveForecast.Wave wave : rollouts.forecast().waves()) {
-            surroundings
-                    .out()
+            cli.out()
                     .println(
                             "  wave %s: %s: %s"
                                     .formatted(wave.name(), wave.answer().text(), wave.reason())
@@ -134,8 +130,7 @@ final class MatchCommand implements Callable<Integer> {
     }
 
     private void print(FleetMatcher.Match match, List<FleetVerdict> verdicts) {
-        surroundings
-                .out()
+        cli.out()
                 .println(
                         switch (match) {
                             case FleetMatcher.Match.Member(Fleet fleet) ->
@@ -144,8 +139,7 @@ final class MatchCommand implements Callable<Integer> {
                             case FleetMatcher.Match.Unassigned _ -> "no fleet matches this agent";
                         });
         for (FleetVerdict each : verdicts) {
-            surroundings
-                    .out()
+            cli.out()
                     .println(
                             "  %s: %s: %s"
                                     .formatted(

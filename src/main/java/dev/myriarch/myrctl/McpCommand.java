@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl;
 
-import dev.myriarch.myrctl.mcp.Conversation;
+import dev.myriarch.myrctl.mcp.McpSession;
 import dev.myriarch.myrctl.mcp.Toolbox;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class McpCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Option(
             names = "--allow-actions",
@@ -31,15 +31,15 @@ final class McpCommand implements Callable<Integer> {
 
     @Mixin private final ServerOptions options = new ServerOptions();
 
-    McpCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    McpCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() throws IOException {
-        try (Server server = options.connect(surroundings)) {
-            new Conversation(new Toolbox(server, mayAct), MyrctlVersion.current())
-                    .run(surroundings.in(), surroundings.out());
+        try (RestClient server = options.connect(cli)) {
+            new McpSession(new Toolbox(server, mayAct), MyrctlVersion.current())
+                    .run(cli.in(), cli.out());
             return 0;
         }
     }

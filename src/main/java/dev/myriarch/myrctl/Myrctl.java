@@ -33,49 +33,49 @@ public final class Myrctl {
     private Myrctl() {}
 
     public static void main(String[] args) {
-        Surroundings surroundings = Surroundings.ofProcess();
-        int exitCode = run(surroundings, args);
-        surroundings.out().flush();
-        surroundings.err().flush();
-        if (surroundings.out().checkError() && exitCode == 0) {
+        CliContext cli = CliContext.ofProcess();
+        int exitCode = run(cli, args);
+        cli.out().flush();
+        cli.err().flush();
+        if (cli.out().checkError() && exitCode == 0) {
             exitCode = CommandException.TROUBLE;
         }
         System.exit(exitCode);
     }
 
     /** Runs one command and gives its exit code; never throws. */
-    static int run(Surroundings surroundings, String... args) {
+    static int run(CliContext cli, String... args) {
         try {
-            return parseAndRun(surroundings, args);
+            return parseAndRun(cli, args);
         } catch (VirtualMachineError e) {
-            surroundings.err().println("myrctl: out of memory or stack (%s)".formatted(e));
+            cli.err().println("myrctl: out of memory or stack (%s)".formatted(e));
             return CommandException.TROUBLE;
         }
     }
 
-    private static int parseAndRun(Surroundings surroundings, String... args) {
-        CommandLine commandLine = with(wanted(List.of(args)), surroundings);
+    private static int parseAndRun(CliContext cli, String... args) {
+        CommandLine commandLine = with(wanted(List.of(args)), cli);
         // Settings reach only those subcommands that are there already.
         commandLine
-                .setOut(surroundings.out())
-                .setErr(surroundings.err())
+                .setOut(cli.out())
+                .setErr(cli.err())
                 .setUsageHelpWidth(WIDTH)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-                .setParameterExceptionHandler((problem, _) -> usage(surroundings, problem))
+                .setParameterExceptionHandler((problem, _) -> usage(cli, problem))
                 .setExecutionExceptionHandler(
-                        (problem, command, _) -> failed(surroundings, command, problem));
+                        (problem, command, _) -> failed(cli, command, problem));
         return commandLine.execute(args);
     }
 
     /** The command line with all commands. */
-    static CommandLine whole(Surroundings surroundings) {
-        return with(Arrays.asList(Subcommand.values()), surroundings);
+    static CommandLine whole(CliContext cli) {
+        return with(Arrays.asList(Subcommand.values()), cli);
     }
 
-    private static CommandLine with(List<Subcommand> subcommands, Surroundings surroundings) {
+    private static CommandLine with(List<Subcommand> subcommands, CliContext cli) {
         CommandLine commandLine = new CommandLine(new Myrctl());
         for (Subcommand subcommand : subcommands) {
-            commandLine.addSubcommand(subcommand.text(), subcommand.create(surroundings));
+            commandLine.addSubcommand(subcommand.text(), subcommand.create(cli));
         }
         return commandLine;
     }
@@ -90,40 +90,33 @@ public final class Myrctl {
         return named.map(List::of).orElse(Arrays.asList(Subcommand.values()));
     }
 
-    private static int usage(Surroundings surroundings, ParameterException problem) {
-        surroundings.err().println("myrctl: " + problem.getMessage());
-        UnmatchedArgumentException.printSuggestions(problem, surroundings.err());
+    private static int usage(CliContext cli, ParameterException problem) {
+        cli.err().println("myrctl: " + problem.getMessage());
+        UnmatchedArgumentException.printSuggestions(problem, cli.err());
         String command = problem.getCommandLine().getCommandSpec().qualifiedName();
-        surroundings.err().println("see \"%s --help\" for usage".formatted(command));
+        cli.err().println("see \"%s --help\" for usage".formatted(command));
         return CommandException.TROUBLE;
     }
 
-    private static int failed(Surroundings surroundings, CommandLine command, Exception problem) {
-        int exitCode = failed(surroundings, problem);
+    private static int failed(CliContext cli, CommandLine command, Exception problem) {
+        int exitCode = failed(cli, problem);
         if (problem instanceof CommandException expected) {
-            expected.report().ifPresent(report -> answer(surroundings, command, report));
+            expected.report().ifPresent(report -> answer(cli, command, report));
         }
         return exitCode;
     }
 
-    private static int failed(Surroundings surroundings, Exception problem) {
+    private static int failed(CliContext cli, Exception problem) {
         if (problem instanceof RemoteException remote) {
-            surroundings
-                    .err()
-                    .println("myrctl: " + Answers.plain(String.valueOf(remote.getMessage())));
+            cli.err().println("myrctl: " + OutputText.plain(String.valueOf(remote.getMessage())));
             return CommandException.exitCode(remote.kind());
         }
         if (problem instanceof CommandException expected) {
-            surroundings
-                    .err()
-                    .println(
-                            "myrctl: "
-                                    + surroundings.readable(String.valueOf(expected.getMessage())));
+            cli.err().println("myrctl: " + cli.readable(String.valueOf(expected.getMessage())));
             return expected.exitCode();
         }
         StackTraceElement[] trace = problem.getStackTrace();
-        surroundings
-                .err()
+        cli.err()
                 .println(
                         "myrctl: internal error, please report it: %s%s"
                                 .formatted(problem, trace.length == 0 ? "" : " at " + trace[0]));
@@ -131,10 +124,10 @@ public final class Myrctl {
     }
 
     /** A program that asked for a format of programs gets the errors in it. */
-    private static void answer(Surroundings surroundings, CommandLine command, Report report) {
+    private static void answer(CliContext cli, CommandLine command, Report report) {
         Object output = command.getParseResult().matchedOptionValue("--output", (Object) "");
         ReportFormat.of(String.valueOf(output))
                 .filter(format -> format != ReportFormat.TEXT)
-                .ifPresent(format -> surroundings.out().print(format.write(report)));
+                .ifPresent(format -> cli.out().print(format.write(report)));
     }
 }

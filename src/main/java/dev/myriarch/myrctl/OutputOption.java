@@ -30,26 +30,26 @@ final class OutputOption {
         targets();
     }
 
-    void write(Surroundings surroundings, Report report) {
+    void write(CliContext cli, Report report) {
         for (Target target : targets()) {
             String text = target.format().write(report);
             if (target.file().isPresent()) {
-                write(surroundings.resolve(target.file().get()), text);
+                write(cli.resolve(target.file().get()), text);
             } else {
-                surroundings.out().print(text);
+                cli.out().print(text);
             }
             if (target.format() == ReportFormat.GITHUB) {
-                summarize(surroundings, report);
+                summarize(cli, report);
             }
         }
     }
 
     /** The page of a run on GitHub shows what the annotations leave out. */
-    private static void summarize(Surroundings surroundings, Report report) {
-        Optional<String> file = surroundings.variable("GITHUB_STEP_SUMMARY");
+    private static void summarize(CliContext cli, Report report) {
+        Optional<String> file = cli.variable("GITHUB_STEP_SUMMARY");
         if (file.isPresent()) {
             write(
-                    surroundings.resolve(Path.of(file.get())),
+                    cli.resolve(Path.of(file.get())),
                     ReportFormat.MARKDOWN.write(report),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
@@ -61,7 +61,7 @@ final class OutputOption {
             Files.writeString(file, text, options);
         } catch (IOException e) {
             throw CommandException.trouble(
-                    "%s cannot be written: %s".formatted(file, Reasons.of(e)));
+                    "%s cannot be written: %s".formatted(file, FileErrors.of(e)));
         }
     }
 

@@ -7,7 +7,7 @@ import dev.myriarch.gen.Operation;
 import dev.myriarch.gitops.Issue;
 import dev.myriarch.gitops.RepositoryFile;
 import dev.myriarch.gitops.RepositorySource;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class PlanCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(
             index = "0",
@@ -54,27 +54,26 @@ final class PlanCommand implements Callable<Integer> {
     private boolean stat;
 
     @Mixin private final ServerOptions options = new ServerOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
-    PlanCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    PlanCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        String form = answer.choice(List.of("text", "json", "markdown"));
+        String form = outputFormat.choice(List.of("text", "json", "markdown"));
         GitOpsPlanRequestDto asked = request();
-        try (Server server = options.connect(surroundings)) {
+        try (RestClient server = options.connect(cli)) {
             Value plan = server.post(Operation.PLAN_GIT_OPS_REVISION, Map.of(), asked.toValue());
-            surroundings
-                    .out()
+            cli.out()
                     .print(
                             switch (form) {
-                                case "json" -> Answers.json(plan) + "\n";
-                                case "markdown" -> PlanText.markdown(plan, !stat);
-                                default -> PlanText.text(plan, !stat);
+                                case "json" -> OutputText.json(plan) + "\n";
+                                case "markdown" -> PlanFormatter.markdown(plan, !stat);
+                                default -> PlanFormatter.text(plan, !stat);
                             });
-            return PlanText.isValid(plan) ? 0 : CommandException.NEGATIVE;
+            return PlanFormatter.isValid(plan) ? 0 : CommandException.NEGATIVE;
         }
     }
 
@@ -86,15 +85,13 @@ final class PlanCommand implements Callable<Integer> {
             return new GitOpsPlanRequestDto(Optional.of(branch), Optional.empty());
         }
         RepositorySource.Fetch.Content content =
-                RepositoryFiles.read(
-                        surroundings,
-                        Optional.ofNullable(folder).orElseGet(surroundings::repository));
+                RepositoryFiles.read(cli, Optional.ofNullable(folder).orElseGet(cli::repository));
         // Such files are not sent, so the server would call a revision valid that it refuses later.
         for (Issue issue : content.issues()) {
             if (issue.isError()) {
                 throw CommandException.negative(
                         "the repository is not valid: "
-                                + Answers.plain(
+                                + OutputText.plain(
                                         issue.file().isEmpty()
                                                 ? issue.message()
                                                 : issue.file() + ": " + issue.message()));
@@ -106,7 +103,7 @@ final class PlanCommand implements Callable<Integer> {
                     RepositoryFiles.text(file)
                             .orElseThrow(() ->
                                     CommandException.trouble(
-                                            Answers.plain(file.path()) + " is not in UTF-8"));
+                                            OutputText.plain(file.path()) + " is not in UTF-8"));
             files.add(new GitOpsPlanFileDto(file.path(), text));
         }
         return new GitOpsPlanRequestDto(Optional.empty(), Optional.of(files));

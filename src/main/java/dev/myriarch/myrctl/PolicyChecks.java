@@ -31,12 +31,12 @@ final class PolicyChecks {
      * @throws CommandException when something is wrong in a policy, or none has such a check
      */
     static List<Found> find(
-            Surroundings surroundings, Path file, Optional<String> wave, Optional<String> check) {
-        boolean isFolder = Files.isDirectory(surroundings.resolve(file));
+            CliContext cli, Path file, Optional<String> wave, Optional<String> check) {
+        boolean isFolder = Files.isDirectory(cli.resolve(file));
         List<RepositoryFile> files =
                 isFolder
-                        ? RepositoryFiles.read(surroundings, file).files()
-                        : List.of(RepositoryFiles.single(surroundings, file));
+                        ? RepositoryFiles.read(cli, file).files()
+                        : List.of(RepositoryFiles.single(cli, file));
         ParsedRepository parsed = RepositoryParser.parse(files, () -> false);
         List<Issue> errors =
                 parsed.issues().stream()
@@ -44,7 +44,7 @@ final class PolicyChecks {
                         .filter(issue -> !isFolder || issue.object().startsWith("RolloutPolicy/"))
                         .toList();
         if (!errors.isEmpty()) {
-            String folder = isFolder ? surroundings.shown(file) : "";
+            String folder = isFolder ? cli.shown(file) : "";
             throw CommandException.invalid(
                     new Report(
                             new Report.Source("rollout check", folder, ""),

@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl;
 
 import dev.myriarch.base.Value;
+import dev.myriarch.blueprint.BlueprintParameter;
 import dev.myriarch.blueprint.Chain;
 import dev.myriarch.blueprint.Finding;
 import dev.myriarch.blueprint.Origin;
-import dev.myriarch.blueprint.Parameter;
 import dev.myriarch.blueprint.ParameterValue;
 import dev.myriarch.blueprint.RenderResult;
 import dev.myriarch.gitops.Fleet;
@@ -37,11 +37,11 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class RenderCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Mixin private final RepositoryOptions repository = new RepositoryOptions();
     @Mixin private final AgentOptions agents = new AgentOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
     @Option(
             names = "--fleet",
@@ -56,20 +56,18 @@ final class RenderCommand implements Callable<Integer> {
                     "Overrides a parameter; the value is YAML, except for strings. Repeatable.")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
-    RenderCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    RenderCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("yaml");
-        return repository
-                .read(surroundings)
-                .use(surroundings, "render", snapshot -> render(snapshot, json));
+        boolean json = outputFormat.isJson("yaml");
+        return repository.read(cli).use(cli, "render", snapshot -> render(snapshot, json));
     }
 
     private int render(Snapshot snapshot, boolean json) {
-        AgentOptions.Agent agent = agents.agent(snapshot, repository.components(surroundings));
+        AgentOptions.Agent agent = agents.agent(snapshot, repository.components(cli));
         Fleet fleet = fleet(snapshot, agent);
         Map<String, ParameterValue> overrides = overrides(snapshot, fleet);
         return switch (snapshot.render(fleet, agent.context(), overrides)) {
@@ -80,8 +78,7 @@ final class RenderCommand implements Callable<Integer> {
             case RenderResult.Rendered rendered -> {
                 rendered.warnings().forEach(this::explain);
                 if (json) {
-                    surroundings
-                            .out()
+                    cli.out()
                             .println(
                                     Json.write(
                                             value(
@@ -96,7 +93,7 @@ final class RenderCommand implements Callable<Integer> {
                                                                     () -> false)
                                                             .parameters())));
                 } else {
-                    surroundings.out().print(text(rendered));
+                    cli.out().print(text(rendered));
                 }
                 yield 0;
             }
@@ -127,7 +124,7 @@ final class RenderCommand implements Callable<Integer> {
     }
 
     private Map<String, ParameterValue> overrides(Snapshot snapshot, Fleet fleet) {
-        Map<String, Parameter> declared =
+        Map<String, BlueprintParameter> declared =
                 snapshot.blueprints()
                         .chain(fleet.blueprint())
                         .map(Chain::parameters)
@@ -143,8 +140,8 @@ final class RenderCommand implements Callable<Integer> {
     }
 
     /** A string as it is; 007 must not become a number on the way to a string. */
-    private static Value value(Optional<Parameter> declared, String name, String text) {
-        if (declared.isEmpty() || declared.get().type() == Parameter.Type.STRING) {
+    private static Value value(Optional<BlueprintParameter> declared, String name, String text) {
+        if (declared.isEmpty() || declared.get().type() == BlueprintParameter.Type.STRING) {
             return Value.of(text);
         }
         try {
@@ -164,8 +161,7 @@ final class RenderCommand implements Callable<Integer> {
                         ? ""
                         : "%s:%d:%d: ".formatted(origin.file(), origin.line(), origin.column());
         String about = (origin.object() + " " + origin.path()).strip();
-        surroundings
-                .err()
+        cli.err()
                 .println(
                         "%s%s %s: %s%s"
                                 .formatted(

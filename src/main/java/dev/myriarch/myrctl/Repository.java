@@ -34,18 +34,17 @@ record Repository(String folder, String revision, SnapshotValidator.Result resul
      * @param components what the collectors of samples contain that do not say so themselves
      * @throws CommandException when the folder cannot be read
      */
-    static Repository read(
-            Surroundings surroundings, Path folder, Optional<ComponentSet> components) {
+    static Repository read(CliContext cli, Path folder, Optional<ComponentSet> components) {
         InstantSource clock = InstantSource.system();
         RepositorySource source =
-                new DirectorySource(surroundings.resolve(folder), RepositoryLimits.DEFAULT, clock);
+                new DirectorySource(cli.resolve(folder), RepositoryLimits.DEFAULT, clock);
         return switch (source.fetch(Optional.empty())) {
             case RepositorySource.Fetch.Failed(String message) ->
                     throw CommandException.trouble(message);
             case RepositorySource.Fetch.Unchanged _ ->
                     throw new IllegalStateException("nothing was known before");
             case RepositorySource.Fetch.Content content ->
-                    of(surroundings.shown(folder), content, components);
+                    of(cli.shown(folder), content, components);
         };
     }
 
@@ -78,7 +77,7 @@ record Repository(String folder, String revision, SnapshotValidator.Result resul
 
     Report report(String command, boolean strict) {
         Report.Source source = new Report.Source(command, folder, revision);
-        return new Report(source, strict, result.issues(), Cases.of(source, result, strict));
+        return new Report(source, strict, result.issues(), ReportCases.of(source, result, strict));
     }
 
     /**
@@ -88,7 +87,7 @@ record Repository(String folder, String revision, SnapshotValidator.Result resul
      * @return exit code
      * @throws CommandException with all issues when nothing useful is left
      */
-    int use(Surroundings surroundings, String command, ToIntFunction<Snapshot> work) {
+    int use(CliContext cli, String command, ToIntFunction<Snapshot> work) {
         if (result.snapshot().isPresent()) {
             return work.applyAsInt(result.snapshot().get());
         }
@@ -107,8 +106,7 @@ record Repository(String folder, String revision, SnapshotValidator.Result resul
         issues().stream().filter(Issue::isError).forEach(each -> left.add(each.object()));
         sound.objects().forEach(each -> left.remove(each.meta().key()));
         left.remove("");
-        surroundings
-                .err()
+        cli.err()
                 .println(
                         "the repository is not valid; skipping what has errors%s. Run \"myrctl validate\" for details"
                                 .formatted(left.isEmpty() ? "" : ": " + String.join(", ", left)));

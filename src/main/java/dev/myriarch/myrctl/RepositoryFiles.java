@@ -25,12 +25,10 @@ final class RepositoryFiles {
      *
      * @throws CommandException when the folder cannot be read
      */
-    static RepositorySource.Fetch.Content read(Surroundings surroundings, Path folder) {
+    static RepositorySource.Fetch.Content read(CliContext cli, Path folder) {
         RepositorySource source =
                 new DirectorySource(
-                        surroundings.resolve(folder),
-                        RepositoryLimits.DEFAULT,
-                        InstantSource.system());
+                        cli.resolve(folder), RepositoryLimits.DEFAULT, InstantSource.system());
         return switch (source.fetch(Optional.empty())) {
             case RepositorySource.Fetch.Failed(String message) ->
                     throw CommandException.trouble(message);
@@ -45,8 +43,8 @@ final class RepositoryFiles {
      *
      * @throws CommandException when it cannot be read
      */
-    static RepositoryFile single(Surroundings surroundings, Path path) {
-        Path file = surroundings.resolve(path);
+    static RepositoryFile single(CliContext cli, Path path) {
+        Path file = cli.resolve(path);
         try {
             if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw CommandException.trouble("%s is not a regular file".formatted(file));
@@ -56,7 +54,8 @@ final class RepositoryFiles {
                         path.toString(), in.readNBytes(RepositoryLimits.DEFAULT.fileBytes() + 1));
             }
         } catch (IOException e) {
-            throw CommandException.trouble("%s cannot be read: %s".formatted(file, Reasons.of(e)));
+            throw CommandException.trouble(
+                    "%s cannot be read: %s".formatted(file, FileErrors.of(e)));
         }
     }
 
@@ -91,7 +90,7 @@ final class RepositoryFiles {
             Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw CommandException.trouble(
-                    "%s cannot be written: %s".formatted(file, Reasons.of(e)));
+                    "%s cannot be written: %s".formatted(file, FileErrors.of(e)));
         }
     }
 }

@@ -29,21 +29,21 @@ final class RepositoryOptions {
                             + " output of \"otelcol components\", or a map of kinds to lists of types.")
     private @Nullable Path components;
 
-    Repository read(Surroundings surroundings) {
-        return Repository.read(surroundings, folder(surroundings), components(surroundings));
+    Repository read(CliContext cli) {
+        return Repository.read(cli, folder(cli), components(cli));
     }
 
-    Optional<ComponentSet> components(Surroundings surroundings) {
+    Optional<ComponentSet> components(CliContext cli) {
         return Optional.ofNullable(components)
-                .map(file -> ComponentFile.read(surroundings.resolve(file), file.toString()));
+                .map(file -> ComponentFile.read(cli.resolve(file), file.toString()));
     }
 
-    Path folder(Surroundings surroundings) {
+    Path folder(CliContext cli) {
         if (folder != null && sameFolder != null) {
             throw CommandException.trouble("the folder is given twice: as DIR and with --dir");
         }
         return Optional.ofNullable(folder)
                 .or(() -> Optional.ofNullable(sameFolder))
-                .orElseGet(surroundings::repository);
+                .orElseGet(cli::repository);
     }
 }

@@ -4,9 +4,9 @@ import dev.myriarch.base.GoDuration;
 import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.json.Json;
-import dev.myriarch.myrctl.remote.Fields;
-import dev.myriarch.myrctl.remote.Server;
-import dev.myriarch.myrctl.remote.Server.Parameter;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class RolloutCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "The action to run.")
     private String action = "";
@@ -67,23 +67,23 @@ final class RolloutCommand implements Callable<Integer> {
             description = "How long to watch, such as 30m (default: 24h).")
     private String timeout = "24h";
 
-    @Mixin private final CheckOnce check = new CheckOnce();
-    @Mixin private final Consent consent = new Consent();
+    @Mixin private final RolloutCheckRunner check = new RolloutCheckRunner();
+    @Mixin private final ConfirmationPrompt confirmation = new ConfirmationPrompt();
     @Mixin private final ServerOptions options = new ServerOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
-    RolloutCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    RolloutCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("text");
+        boolean json = outputFormat.isJson("text");
         if (action.equals("check")) {
-            Path file = name == null ? surroundings.repository() : Path.of(name);
-            return check.run(surroundings, file, json);
+            Path file = name == null ? cli.repository() : Path.of(name);
+            return check.run(cli, file, json);
         }
-        try (Server server = options.connect(surroundings)) {
+        try (RestClient server = options.connect(cli)) {
             return switch (action) {
                 case "list" -> list(server, json);
                 case "watch" -> watch(server, json);
@@ -93,23 +93,23 @@ final class RolloutCommand implements Callable<Integer> {
         }
     }
 
-    private int list(Server server, boolean json) {
+    private int list(RestClient server, boolean json) {
         Value page =
                 server.get(
                         Operation.LIST_ROLLOUTS,
                         Map.of(),
                         name == null ? List.of() : List.of(new Parameter("fleet", name)));
-        surroundings
-                .out()
+        cli.out()
                 .print(
                         json
-                                ? Answers.json(page) + "\n"
-                                : Columns.ROLLOUTS.table(Fields.list(page, "items"), false));
+                                ? OutputText.json(page) + "\n"
+                                : ResourceTable.ROLLOUTS.table(
+                                        ResponseFields.list(page, "items"), false));
         return 0;
     }
 
-    private int watch(Server server, boolean json) {
-        String id = Fields.text(RolloutWatch.find(server, needed()), "id");
+    private int watch(RestClient server, boolean json) {
+        String id = ResponseFields.text(RolloutWatch.find(server, needed()), "id");
         String[] last = {""};
         Value end =
                 new RolloutWatch(duration(timeout))
@@ -119,32 +119,32 @@ final class RolloutCommand implements Callable<Integer> {
                                     Value rollout = RolloutWatch.find(server, id);
                                     String line = RolloutWatch.line(rollout);
                                     if (!line.equals(last[0])) {
-                                        surroundings
-                                                .out()
-                                                .println(json ? Answers.json(rollout) : line);
-                                        surroundings.out().flush();
+                                        cli.out().println(json ? OutputText.json(rollout) : line);
+                                        cli.out().flush();
                                         last[0] = line;
                                     }
                                     return isOver(rollout)
                                             ? Optional.of(rollout)
                                             : Optional.empty();
                                 });
-        return Fields.text(end, "status").equals("completed") ? 0 : CommandException.NEGATIVE;
+        return ResponseFields.text(end, "status").equals("completed")
+                ? 0
+                : CommandException.NEGATIVE;
     }
 
     /** As the server signed it; {@code myrctl verify evidence} reads it. */
-    private int evidence(Server server) {
-        String id = Fields.text(RolloutWatch.find(server, needed()), "id");
+    private int evidence(RestClient server) {
+        String id = ResponseFields.text(RolloutWatch.find(server, needed()), "id");
         Value signed = server.get(Operation.GET_ROLLOUT_EVIDENCE, Map.of("id", id), List.of());
-        surroundings.out().println(Json.write(signed));
+        cli.out().println(Json.write(signed));
         return 0;
     }
 
     private static boolean isOver(Value rollout) {
-        return RolloutWatch.OVER.contains(Fields.text(rollout, "status"));
+        return RolloutWatch.OVER.contains(ResponseFields.text(rollout, "status"));
     }
 
-    private int act(Server server, boolean json) {
+    private int act(RestClient server, boolean json) {
         ServerAction wanted =
                 ServerAction.of("rollout").stream()
                         .filter(each -> each.text().equals(action))
@@ -154,21 +154,21 @@ final class RolloutCommand implements Callable<Integer> {
                                         "there is no action \"%s\"; choose from list, watch, evidence, check, %s"
                                                 .formatted(action, ServerAction.texts("rollout"))));
         Value before = RolloutWatch.toSteer(server, needed());
-        consent.ask(surroundings, "%s %s".formatted(action, RolloutWatch.line(before)));
+        confirmation.ask(cli, "%s %s".formatted(action, RolloutWatch.line(before)));
         Map<String, Value> body = new LinkedHashMap<>();
         Optional.ofNullable(reason).ifPresent(text -> body.put("reason", Value.of(text)));
         Optional.ofNullable(expected)
                 .ifPresent(status -> body.put("expectedStatus", Value.of(status)));
         if (wanted == ServerAction.APPROVE) {
             // What is approved is the wave that is shown now, not one that begins meanwhile.
-            body.put("wave", Value.of(Fields.number(before, "currentWave")));
+            body.put("wave", Value.of(ResponseFields.number(before, "currentWave")));
         }
         Value after =
                 server.post(
                         wanted.operation(),
-                        Map.of("id", Fields.text(before, "id")),
+                        Map.of("id", ResponseFields.text(before, "id")),
                         new Value.Mapping(body));
-        surroundings.out().println(json ? Answers.json(after) : RolloutWatch.line(after));
+        cli.out().println(json ? OutputText.json(after) : RolloutWatch.line(after));
         return 0;
     }
 

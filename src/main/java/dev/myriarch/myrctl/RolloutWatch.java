@@ -3,10 +3,10 @@ package dev.myriarch.myrctl;
 import dev.myriarch.base.Plural;
 import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
-import dev.myriarch.myrctl.remote.Fields;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.Server;
-import dev.myriarch.myrctl.remote.Server.Parameter;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ final class RolloutWatch {
     }
 
     /** A rollout by its id, or the newest one of a fleet. */
-    static Value find(Server server, String name) {
+    static Value find(RestClient server, String name) {
         return ID.matcher(name).matches()
                 ? server.get(Operation.GET_ROLLOUT, Map.of("id", name), List.of())
                 : newest(server, name)
@@ -51,7 +51,7 @@ final class RolloutWatch {
      * The rollout that an action is meant for: the one of the fleet that is not over. There can be
      * one of configurations and one of versions; an action must not reach the wrong one.
      */
-    static Value toSteer(Server server, String name) {
+    static Value toSteer(RestClient server, String name) {
         List<Value> live =
                 ID.matcher(name).matches()
                         ? List.of()
@@ -66,33 +66,33 @@ final class RolloutWatch {
                                             .map(RolloutWatch::distinctly)
                                             .collect(Collectors.joining(", "))));
         }
-        return find(server, live.isEmpty() ? name : Fields.text(live.getFirst(), "id"));
+        return find(server, live.isEmpty() ? name : ResponseFields.text(live.getFirst(), "id"));
     }
 
     private static String distinctly(Value rollout) {
         return "%s (%s, %s)"
                 .formatted(
-                        Fields.text(rollout, "id"),
-                        Fields.text(rollout, "kind"),
-                        Fields.text(rollout, "status"));
+                        ResponseFields.text(rollout, "id"),
+                        ResponseFields.text(rollout, "kind"),
+                        ResponseFields.text(rollout, "status"));
     }
 
     /** The newest one of a fleet that brings a revision; one of versions names none. */
-    static Optional<Value> newestOfConfigurations(Server server, String fleet) {
+    static Optional<Value> newestOfConfigurations(RestClient server, String fleet) {
         return newest(server, fleet, new Parameter("kind", "config"));
     }
 
-    private static Optional<Value> newest(Server server, String fleet, Parameter... filters) {
+    private static Optional<Value> newest(RestClient server, String fleet, Parameter... filters) {
         return listed(server, fleet, filters).stream()
                 .findFirst()
-                .map(item -> find(server, Fields.text(item, "id")));
+                .map(item -> find(server, ResponseFields.text(item, "id")));
     }
 
-    private static List<Value> listed(Server server, String fleet, Parameter... filters) {
+    private static List<Value> listed(RestClient server, String fleet, Parameter... filters) {
         List<Parameter> query = new ArrayList<>(List.of(filters));
         query.add(new Parameter("fleet", fleet));
         query.add(new Parameter("limit", "10"));
-        return Fields.list(server.get(Operation.LIST_ROLLOUTS, Map.of(), query), "items");
+        return ResponseFields.list(server.get(Operation.LIST_ROLLOUTS, Map.of(), query), "items");
     }
 
     /** Asks again and again until there is an answer. */
@@ -134,37 +134,37 @@ final class RolloutWatch {
 
     /** Where a rollout stands, in one line. */
     static String line(Value rollout) {
-        List<Value> waves = Fields.list(rollout, "waves");
-        int current = (int) Fields.number(rollout, "currentWave");
+        List<Value> waves = ResponseFields.list(rollout, "waves");
+        int current = (int) ResponseFields.number(rollout, "currentWave");
         String wave =
                 current < waves.size()
                         ? "wave %s (%d of %d)"
                                 .formatted(
-                                        Fields.text(waves.get(current), "name"),
+                                        ResponseFields.text(waves.get(current), "name"),
                                         current + 1,
                                         waves.size())
                         : "";
-        String status = Fields.text(rollout, "status");
-        String waiting = Fields.text(rollout, "waiting.text");
+        String status = ResponseFields.text(rollout, "status");
+        String waiting = ResponseFields.text(rollout, "waiting.text");
         boolean isBack = status.equals("rolling_back") || status.equals("rolled_back");
         // A server of an older version sends no "failures".
         long failed =
                 Math.max(
-                        Fields.number(rollout, "counts.failed"),
-                        Fields.number(rollout, "failures.agents"));
-        String error = Fields.text(rollout, "failures.mostCommonError");
-        return Answers.plain(
+                        ResponseFields.number(rollout, "counts.failed"),
+                        ResponseFields.number(rollout, "failures.agents"));
+        String error = ResponseFields.text(rollout, "failures.mostCommonError");
+        return OutputText.plain(
                 "%s: %s, %s, %d of %s %s, %d failed, %d skipped%s%s"
                         .formatted(
-                                Fields.text(rollout, "fleetName"),
+                                ResponseFields.text(rollout, "fleetName"),
                                 status,
                                 wave,
-                                Fields.number(
+                                ResponseFields.number(
                                         rollout, isBack ? "counts.rolledBack" : "counts.succeeded"),
-                                Plural.of(Fields.number(rollout, "counts.total"), "agent"),
+                                Plural.of(ResponseFields.number(rollout, "counts.total"), "agent"),
                                 isBack ? "rolled back" : "done",
                                 failed,
-                                Fields.number(rollout, "counts.skipped"),
+                                ResponseFields.number(rollout, "counts.skipped"),
                                 waiting.isEmpty() || waiting.equals(status) ? "" : "; " + waiting,
                                 error.isEmpty() ? "" : "; most common error: " + error));
     }

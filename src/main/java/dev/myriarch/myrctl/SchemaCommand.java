@@ -34,7 +34,7 @@ final class SchemaCommand implements Callable<Integer> {
     private static final String ALL_KINDS = "myriarch.schema.json";
     private static final String SETTINGS = "vscode-settings.json";
 
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(
             index = "0",
@@ -81,8 +81,8 @@ final class SchemaCommand implements Callable<Integer> {
         }
     }
 
-    SchemaCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    SchemaCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
@@ -94,8 +94,7 @@ final class SchemaCommand implements Callable<Integer> {
                         "--write DIR is missing: editors read schemas from files; try"
                                 + " --write schemas");
             }
-            surroundings
-                    .out()
+            cli.out()
                     .print(
                             PrettyJson.write(
                                     wanted.map(ObjectSchema::of)
@@ -143,27 +142,26 @@ final class SchemaCommand implements Callable<Integer> {
     }
 
     private void write(Path file, Value content) {
-        Path absolute = surroundings.resolve(file);
+        Path absolute = cli.resolve(file);
         try {
             Files.createDirectories(absolute.toAbsolutePath().getParent());
             Files.writeString(absolute, PrettyJson.write(content), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw CommandException.trouble(
-                    "%s cannot be written: %s".formatted(absolute, Reasons.of(e)));
+                    "%s cannot be written: %s".formatted(absolute, FileErrors.of(e)));
         }
-        surroundings.out().println(surroundings.shown(file));
+        cli.out().println(cli.shown(file));
     }
 
     /** Settings for the editor, and comments in the files when they are wanted. */
     private int connect(Path objects, Path schemas, Optional<ObjectKind> wanted) {
-        List<RepositoryFile> files = RepositoryFiles.read(surroundings, objects).files();
+        List<RepositoryFile> files = RepositoryFiles.read(cli, objects).files();
         if (wanted.isEmpty()) {
             write(schemas.resolve(SETTINGS), settings(objects, schemas, files));
-            surroundings
-                    .err()
+            cli.err()
                     .println(
                             "copy the contents of %s into .vscode/settings.json"
-                                    .formatted(surroundings.shown(schemas.resolve(SETTINGS))));
+                                    .formatted(cli.shown(schemas.resolve(SETTINGS))));
         }
         return annotate == null ? 0 : annotate(annotate.modeline, objects, schemas, files);
     }
@@ -177,10 +175,10 @@ final class SchemaCommand implements Callable<Integer> {
         for (RepositoryFile file : files) {
             Path parent = objects.resolve(file.path()).resolveSibling("*");
             String ending = file.path().substring(file.path().lastIndexOf('.'));
-            patterns.add(surroundings.shown(parent) + ending);
+            patterns.add(cli.shown(parent) + ending);
         }
         Value association = Value.ofTexts(List.copyOf(patterns));
-        String schema = "./" + surroundings.shown(schemas.resolve(ALL_KINDS));
+        String schema = "./" + cli.shown(schemas.resolve(ALL_KINDS));
         return new Value.Mapping(
                 Map.of("yaml.schemas", new Value.Mapping(Map.of(schema, association))));
     }
@@ -189,15 +187,14 @@ final class SchemaCommand implements Callable<Integer> {
             Modeline modeline, Path objects, Path schemas, List<RepositoryFile> files) {
         int exitCode = 0;
         for (RepositoryFile file : files) {
-            Path path = surroundings.resolve(objects).resolve(file.path());
+            Path path = cli.resolve(objects).resolve(file.path());
             Optional<String> schema = FileKinds.of(file).map(SchemaCommand::schemaOf);
             Optional<String> text = RepositoryFiles.text(file);
             if (schema.isEmpty() || text.isEmpty()) {
-                surroundings
-                        .err()
+                cli.err()
                         .println(
                                 "%s is left alone: \"myrctl validate\" says what is wrong with it"
-                                        .formatted(surroundings.shown(path)));
+                                        .formatted(cli.shown(path)));
                 exitCode = CommandException.NEGATIVE;
                 continue;
             }
@@ -205,7 +202,7 @@ final class SchemaCommand implements Callable<Integer> {
                     modeline.annotate(text.get(), relative(path, schemas.resolve(schema.get())));
             if (!annotated.equals(text.get())) {
                 RepositoryFiles.replace(path, annotated);
-                surroundings.out().println(surroundings.shown(path));
+                cli.out().println(cli.shown(path));
             }
         }
         return exitCode;
@@ -214,7 +211,7 @@ final class SchemaCommand implements Callable<Integer> {
     /** A file as seen from the folder of another one. */
     private String relative(Path from, Path to) {
         Path file = from.toAbsolutePath().normalize();
-        Path target = surroundings.resolve(to).toAbsolutePath().normalize();
+        Path target = cli.resolve(to).toAbsolutePath().normalize();
         // One step up too many, because a file is no folder.
         return file.relativize(target).toString().replace('\\', '/').replaceFirst("^\\.\\./", "");
     }

@@ -3,7 +3,7 @@ package dev.myriarch.myrctl;
 import dev.myriarch.base.Secret;
 import dev.myriarch.myrctl.remote.Access;
 import dev.myriarch.myrctl.remote.ContextFile;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -31,34 +31,33 @@ final class ServerOptions {
                             + " MYRCTL_TOKEN_FILE, and optionally MYRCTL_CA_FILE.")
     private @Nullable String context;
 
-    Server connect(Surroundings surroundings) {
-        return open(surroundings, access(surroundings));
+    RestClient connect(CliContext cli) {
+        return open(cli, access(cli));
     }
 
-    static Server open(Surroundings surroundings, Access access) {
+    static RestClient open(CliContext cli, Access access) {
         if (access.isOpen()) {
-            surroundings
-                    .err()
+            cli.err()
                     .println(
                             "myrctl: sending the token to %s without encryption"
                                     .formatted(access.server()));
         }
-        return new Server(access);
+        return new RestClient(access);
     }
 
-    private Access access(Surroundings surroundings) {
-        Optional<String> server = surroundings.variable(SERVER);
+    private Access access(CliContext cli) {
+        Optional<String> server = cli.variable(SERVER);
         if (context == null && server.isPresent()) {
             return new Access(
                     address(server.get()),
-                    token(surroundings)
+                    token(cli)
                             .orElseThrow(() ->
                                     CommandException.notPermitted(
                                             "MYRCTL_SERVER is set, but neither MYRCTL_TOKEN"
                                                     + " nor MYRCTL_TOKEN_FILE")),
-                    caFile(surroundings));
+                    caFile(cli));
         }
-        ContextFile.Contexts contexts = contexts(surroundings).read();
+        ContextFile.Contexts contexts = contexts(cli).read();
         String name = Optional.ofNullable(context).orElse(contexts.current());
         return contexts.find(name)
                 .orElseThrow(() ->
@@ -70,8 +69,8 @@ final class ServerOptions {
     }
 
     /** Authorities that this host trusts besides those of the system. */
-    static Optional<Path> caFile(Surroundings surroundings) {
-        return surroundings.variable(CA_FILE).map(Path::of).map(surroundings::resolve);
+    static Optional<Path> caFile(CliContext cli) {
+        return cli.variable(CA_FILE).map(Path::of).map(cli::resolve);
     }
 
     static URI address(String text) {
@@ -84,14 +83,11 @@ final class ServerOptions {
         }
     }
 
-    private static Optional<Secret> token(Surroundings surroundings) {
-        return surroundings
-                .variable(TOKEN)
+    private static Optional<Secret> token(CliContext cli) {
+        return cli.variable(TOKEN)
                 .map(text -> new Secret(text.strip()))
                 .or(() ->
-                        surroundings
-                                .variable(TOKEN_FILE)
-                                .map(file -> tokenOf(surroundings.resolve(Path.of(file)))));
+                        cli.variable(TOKEN_FILE).map(file -> tokenOf(cli.resolve(Path.of(file)))));
     }
 
     static Secret tokenOf(Path file) {
@@ -102,20 +98,18 @@ final class ServerOptions {
         }
     }
 
-    static ContextFile contexts(Surroundings surroundings) {
+    static ContextFile contexts(CliContext cli) {
         Path file =
-                surroundings
-                        .variable("MYRCTL_CONTEXTS")
+                cli.variable("MYRCTL_CONTEXTS")
                         .map(Path::of)
                         .orElseGet(() ->
-                                surroundings
-                                        .variable("XDG_CONFIG_HOME")
+                                cli.variable("XDG_CONFIG_HOME")
                                         .map(Path::of)
                                         .orElseGet(() ->
                                                 Path.of(
-                                                        surroundings.variable("HOME").orElse("."),
+                                                        cli.variable("HOME").orElse("."),
                                                         ".config"))
                                         .resolve("myriarch/contexts.json"));
-        return new ContextFile(surroundings.resolve(file));
+        return new ContextFile(cli.resolve(file));
     }
 }

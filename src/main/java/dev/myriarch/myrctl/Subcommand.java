@@ -47,64 +47,59 @@ enum Subcommand {
         return Arrays.stream(values()).filter(each -> each.text().equals(text)).findFirst();
     }
 
-    Object create(Surroundings surroundings) {
+    Object create(CliContext cli) {
         return switch (this) {
-            case VALIDATE -> new ValidateCommand(surroundings);
-            case RENDER -> new RenderCommand(surroundings);
-            case MATCH -> new MatchCommand(surroundings);
-            case FMT -> new FmtCommand(surroundings);
-            case TEST -> new TestCommand(surroundings);
-            case DIFF -> new DiffCommand(surroundings);
-            case PLAN -> new PlanCommand(surroundings);
-            case GRAPH -> new GraphCommand(surroundings);
-            case EXPLAIN -> new ExplainCommand(surroundings);
-            case SCHEMA -> new SchemaCommand(surroundings);
-            case INIT -> new InitCommand(surroundings);
-            case IMPORT -> new ImportCommand(surroundings);
-            case LOGIN -> new LoginCommand(surroundings);
-            case CONTEXT -> new ContextCommand(surroundings);
-            case WHOAMI -> new WhoamiCommand(surroundings);
-            case GET -> new GetCommand(surroundings);
-            case ROLLOUT -> new RolloutCommand(surroundings);
+            case VALIDATE -> new ValidateCommand(cli);
+            case RENDER -> new RenderCommand(cli);
+            case MATCH -> new MatchCommand(cli);
+            case FMT -> new FmtCommand(cli);
+            case TEST -> new TestCommand(cli);
+            case DIFF -> new DiffCommand(cli);
+            case PLAN -> new PlanCommand(cli);
+            case GRAPH -> new GraphCommand(cli);
+            case EXPLAIN -> new ExplainCommand(cli);
+            case SCHEMA -> new SchemaCommand(cli);
+            case INIT -> new InitCommand(cli);
+            case IMPORT -> new ImportCommand(cli);
+            case LOGIN -> new LoginCommand(cli);
+            case CONTEXT -> new ContextCommand(cli);
+            case WHOAMI -> new WhoamiCommand(cli);
+            case GET -> new GetCommand(cli);
+            case ROLLOUT -> new RolloutCommand(cli);
             case AGENT ->
                     ActionCommand.create(
-                            surroundings, text(), "Restarts an agent, or asks it for its state.");
-            case FLEET ->
-                    ActionCommand.create(surroundings, text(), "Sets a fleet's collector version.");
+                            cli, text(), "Restarts an agent, or asks it for its state.");
+            case FLEET -> ActionCommand.create(cli, text(), "Sets a fleet's collector version.");
             case GITOPS ->
                     ActionCommand.create(
-                            surroundings,
+                            cli,
                             text(),
                             "Syncs the repository now, or confirms a revision that was"
                                     + " held back.");
             case RELEASE ->
                     ActionCommand.create(
-                            surroundings,
+                            cli,
                             text(),
                             "Checks for new releases, or acknowledges a release's changes.");
             case ARTIFACT ->
                     ActionCommand.create(
-                            surroundings,
-                            text(),
-                            "Downloads a version to the server before hosts need it.");
+                            cli, text(), "Downloads a version to the server before hosts need it.");
             case NOTIFICATION ->
                     ActionCommand.create(
-                            surroundings,
+                            cli,
                             text(),
                             "Sends a test message to a channel and shows the response.");
             case SYSTEM ->
                     ActionCommand.create(
-                            surroundings,
-                            text(),
-                            "Stops all changes to agents, or allows them again.");
-            case TOKEN -> new TokenCommand(surroundings);
-            case AUDIT -> new AuditCommand(surroundings);
-            case VERIFY -> new VerifyCommand(surroundings);
-            case WAIT -> new WaitCommand(surroundings);
-            case MCP -> new McpCommand(surroundings);
-            case COMPLETION -> new CompletionCommand(surroundings);
-            case MANUAL -> new ManualCommand(surroundings);
-            case VERSION -> new VersionCommand(surroundings);
+                            cli, text(), "Stops all changes to agents, or allows them again.");
+            case TOKEN -> new TokenCommand(cli);
+            case AUDIT -> new AuditVerifyCommand(cli);
+            case VERIFY -> new VerifyCommand(cli);
+            case WAIT -> new WaitCommand(cli);
+            case MCP -> new McpCommand(cli);
+            case COMPLETION -> new CompletionCommand(cli);
+            case MANUAL -> new ManualCommand(cli);
+            case VERSION -> new VersionCommand(cli);
         };
     }
 }

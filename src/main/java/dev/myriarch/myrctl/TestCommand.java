@@ -27,33 +27,32 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class TestCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Mixin private final RepositoryOptions repository = new RepositoryOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
     @Option(
             names = "--update",
             description = "Rewrites the golden files and deletes those without a sample.")
     private boolean update;
 
-    TestCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    TestCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        boolean junit = answer.choice(List.of("text", "junit")).equals("junit");
-        Repository read = repository.read(surroundings);
+        boolean junit = outputFormat.choice(List.of("text", "junit")).equals("junit");
+        Repository read = repository.read(cli);
         // Nothing is written of a part: the samples of the rest would lose their files.
         return update
                 ? test(read, read.snapshot("test"), junit)
-                : read.use(surroundings, "test", snapshot -> test(read, snapshot, junit));
+                : read.use(cli, "test", snapshot -> test(read, snapshot, junit));
     }
 
     private int test(Repository read, Snapshot snapshot, boolean junit) {
-        GoldenFolder golden =
-                GoldenFolder.of(surroundings.resolve(repository.folder(surroundings)));
+        GoldenDirectory golden = GoldenDirectory.of(cli.resolve(repository.folder(cli)));
         List<Report.Case> cases = compare(snapshot, golden);
         Report report =
                 new Report(
@@ -62,15 +61,15 @@ final class TestCommand implements Callable<Integer> {
                         List.of(),
                         cases);
         if (junit) {
-            surroundings.out().print(ReportFormat.JUNIT.write(report));
+            cli.out().print(ReportFormat.JUNIT.write(report));
         } else {
             print(cases);
         }
         return report.passed() ? 0 : CommandException.NEGATIVE;
     }
 
-    private List<Report.Case> compare(Snapshot snapshot, GoldenFolder golden) {
-        Optional<ComponentSet> components = repository.components(surroundings);
+    private List<Report.Case> compare(Snapshot snapshot, GoldenDirectory golden) {
+        Optional<ComponentSet> components = repository.components(cli);
         Set<String> left = golden.names();
         List<Report.Case> cases = new ArrayList<>();
         for (SampleAgent sample :
@@ -106,7 +105,7 @@ final class TestCommand implements Callable<Integer> {
     }
 
     private Report.Outcome updated(
-            GoldenFolder golden, String name, String rendered, Report.Outcome outcome) {
+            GoldenDirectory golden, String name, String rendered, Report.Outcome outcome) {
         if (!update || outcome instanceof Report.Outcome.Passed) {
             return outcome;
         }
@@ -114,7 +113,7 @@ final class TestCommand implements Callable<Integer> {
         return new Report.Outcome.Passed("written\n");
     }
 
-    private Report.Outcome orphan(GoldenFolder golden, String name) {
+    private Report.Outcome orphan(GoldenDirectory golden, String name) {
         if (update) {
             golden.delete(name);
             return new Report.Outcome.Passed("deleted\n");
@@ -138,10 +137,8 @@ final class TestCommand implements Callable<Integer> {
                         case Report.Outcome.Skipped(String reason) ->
                                 each.name() + ": " + reason + "\n";
                     };
-            surroundings.out().print(text);
+            cli.out().print(text);
         }
-        surroundings
-                .out()
-                .println("%d of %d as expected".formatted(cases.size() - failed, cases.size()));
+        cli.out().println("%d of %d as expected".formatted(cases.size() - failed, cases.size()));
     }
 }

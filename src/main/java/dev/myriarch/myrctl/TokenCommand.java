@@ -2,8 +2,8 @@ package dev.myriarch.myrctl;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
-import dev.myriarch.myrctl.remote.Fields;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class TokenCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "list, create or revoke.")
     private String action = "";
@@ -83,20 +83,20 @@ final class TokenCommand implements Callable<Integer> {
     private boolean multiplex;
 
     @Mixin private final ServerOptions options = new ServerOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
-    TokenCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    TokenCommand(CliContext cli) {
+        this.cli = cli;
     }
 
-    private Columns columns() {
-        return enrollment ? Columns.ENROLLMENT_TOKENS : Columns.API_TOKENS;
+    private ResourceTable resourceTable() {
+        return enrollment ? ResourceTable.ENROLLMENT_TOKENS : ResourceTable.API_TOKENS;
     }
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("text");
-        try (Server server = options.connect(surroundings)) {
+        boolean json = outputFormat.isJson("text");
+        try (RestClient server = options.connect(cli)) {
             switch (action) {
                 case "list" -> list(server, json);
                 case "create" -> create(server, json);
@@ -110,31 +110,29 @@ final class TokenCommand implements Callable<Integer> {
         }
     }
 
-    private void list(Server server, boolean json) {
-        Value tokens = server.get(columns().operation(), Map.of(), List.of());
-        surroundings
-                .out()
+    private void list(RestClient server, boolean json) {
+        Value tokens = server.get(resourceTable().operation(), Map.of(), List.of());
+        cli.out()
                 .print(
                         json
-                                ? Answers.json(tokens) + "\n"
-                                : columns().table(Fields.list(tokens, "items"), false));
+                                ? OutputText.json(tokens) + "\n"
+                                : resourceTable()
+                                        .table(ResponseFields.list(tokens, "items"), false));
     }
 
-    private void create(Server server, boolean json) {
+    private void create(RestClient server, boolean json) {
         Value created =
                 server.post(
                         enrollment ? Operation.CREATE_ENROLLMENT_TOKEN : Operation.CREATE_API_TOKEN,
                         Map.of(),
                         new Value.Mapping(wish()));
-        surroundings
-                .out()
+        cli.out()
                 .println(
                         json
-                                ? Answers.json(created)
-                                : Answers.plain(Fields.text(created, "secret")));
-        String end = Fields.text(created, "token.expiresAt");
-        surroundings
-                .err()
+                                ? OutputText.json(created)
+                                : OutputText.plain(ResponseFields.text(created, "secret")));
+        String end = ResponseFields.text(created, "token.expiresAt");
+        cli.err()
                 .println(
                         "the token won't be shown again; it %s"
                                 .formatted(end.isEmpty() ? "never expires" : "expires at " + end));
@@ -171,15 +169,17 @@ final class TokenCommand implements Callable<Integer> {
         }
     }
 
-    private void revoke(Server server) {
+    private void revoke(RestClient server) {
         String wanted = needed();
         List<Value> found =
-                Fields.list(server.get(columns().operation(), Map.of(), List.of()), "items")
+                ResponseFields.list(
+                                server.get(resourceTable().operation(), Map.of(), List.of()),
+                                "items")
                         .stream()
-                        .filter(each -> Fields.text(each, "revokedAt").isEmpty())
+                        .filter(each -> ResponseFields.text(each, "revokedAt").isEmpty())
                         .filter(each ->
-                                Fields.text(each, "id").equals(wanted)
-                                        || Fields.text(each, "name").equals(wanted))
+                                ResponseFields.text(each, "id").equals(wanted)
+                                        || ResponseFields.text(each, "name").equals(wanted))
                         .toList();
         if (found.size() != 1) {
             throw CommandException.trouble(
@@ -192,14 +192,13 @@ final class TokenCommand implements Callable<Integer> {
         Value token = found.getFirst();
         server.delete(
                 enrollment ? Operation.REVOKE_ENROLLMENT_TOKEN : Operation.REVOKE_API_TOKEN,
-                Map.of("id", Fields.text(token, "id")));
-        String used = Fields.text(token, "lastUsedAt");
-        surroundings
-                .out()
+                Map.of("id", ResponseFields.text(token, "id")));
+        String used = ResponseFields.text(token, "lastUsedAt");
+        cli.out()
                 .println(
                         "revoked %s: %s%s"
                                 .formatted(
-                                        Answers.plain(Fields.text(token, "name")),
+                                        OutputText.plain(ResponseFields.text(token, "name")),
                                         enrollment
                                                 ? "agents can no longer connect with it"
                                                 : "programs can no longer use it",

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class ValidateCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Mixin private final RepositoryOptions repository = new RepositoryOptions();
     @Mixin private final OutputOption output = new OutputOption();
@@ -25,15 +25,15 @@ final class ValidateCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "Warnings fail the check, too.")
     private boolean strict;
 
-    ValidateCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    ValidateCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
         output.check();
-        Report report = repository.read(surroundings).report("validate", strict);
-        output.write(surroundings, report);
+        Report report = repository.read(cli).report("validate", strict);
+        output.write(cli, report);
         return report.passed() ? 0 : CommandException.NEGATIVE;
     }
 }

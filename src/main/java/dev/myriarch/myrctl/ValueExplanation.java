@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Where the values of an agent's configuration come from, for {@code explain}. */
 final class ValueExplanation {
-    private final Surroundings surroundings;
+    private final CliContext cli;
     private final Path folder;
     private final AgentOptions agents;
 
-    ValueExplanation(Surroundings surroundings, Path folder, AgentOptions agents) {
-        this.surroundings = surroundings;
+    ValueExplanation(CliContext cli, Path folder, AgentOptions agents) {
+        this.cli = cli;
         this.folder = folder;
         this.agents = agents;
     }
@@ -34,8 +34,8 @@ final class ValueExplanation {
      * @return exit code
      */
     int print(String path, boolean json) {
-        return Repository.read(surroundings, folder, Optional.empty())
-                .use(surroundings, "explain", snapshot -> print(snapshot, path, json));
+        return Repository.read(cli, folder, Optional.empty())
+                .use(cli, "explain", snapshot -> print(snapshot, path, json));
     }
 
     private int print(Snapshot snapshot, String path, boolean json) {
@@ -52,9 +52,9 @@ final class ValueExplanation {
         }
         Provenance provenance = explanation.provenance().orElseThrow();
         if (json) {
-            surroundings.out().println(Json.write(value(fleet, provenance)));
+            cli.out().println(Json.write(value(fleet, provenance)));
         } else {
-            surroundings.out().print(text(provenance, fleet, path));
+            cli.out().print(text(provenance, fleet, path));
         }
         boolean found = !provenance.leaves().isEmpty() || !provenance.removals().isEmpty();
         return found ? 0 : CommandException.NEGATIVE;
@@ -114,7 +114,7 @@ final class ValueExplanation {
     }
 
     private String place(Origin origin) {
-        String shown = surroundings.shown(folder);
+        String shown = cli.shown(folder);
         String file = shown.isEmpty() ? origin.file() : shown + "/" + origin.file();
         return "%s:%d:%d".formatted(file, origin.line(), origin.column());
     }

@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl;
 
 import dev.myriarch.base.Value;
-import dev.myriarch.evidence.CheckingKey;
 import dev.myriarch.evidence.Envelope;
 import dev.myriarch.evidence.EvidenceException;
+import dev.myriarch.evidence.VerificationKey;
 import dev.myriarch.json.Json;
-import dev.myriarch.myrctl.remote.Fields;
+import dev.myriarch.myrctl.remote.ResponseFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class VerifyCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(index = "0", paramLabel = "WHAT", description = "evidence.")
     private String what = "";
@@ -54,8 +54,8 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--print", description = "Prints the full evidence as JSON.")
     private boolean print;
 
-    VerifyCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    VerifyCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
@@ -64,26 +64,26 @@ final class VerifyCommand implements Callable<Integer> {
             throw CommandException.trouble(
                     "\"%s\" cannot be verified; only evidence can".formatted(what));
         }
-        List<CheckingKey> trusted = trusted();
+        List<VerificationKey> trusted = trusted();
         byte[] signed = read(file);
         Value evidence;
         try {
             evidence = Envelope.open(signed, Envelope.ROLLOUT, trusted);
         } catch (EvidenceException e) {
             throw CommandException.negative(
-                    "%s: %s".formatted(file, Answers.plain(String.valueOf(e.getMessage()))));
+                    "%s: %s".formatted(file, OutputText.plain(String.valueOf(e.getMessage()))));
         }
         if (print) {
-            surroundings.out().println(Json.write(evidence));
+            cli.out().println(Json.write(evidence));
         } else {
-            summary(evidence).forEach(line -> surroundings.out().println(Answers.plain(line)));
+            summary(evidence).forEach(line -> cli.out().println(OutputText.plain(line)));
         }
         return 0;
     }
 
-    private List<CheckingKey> trusted() {
+    private List<VerificationKey> trusted() {
         try {
-            return CheckingKey.readAll(new String(read(keys), StandardCharsets.UTF_8));
+            return VerificationKey.readAll(new String(read(keys), StandardCharsets.UTF_8));
         } catch (EvidenceException e) {
             throw CommandException.trouble("%s: %s".formatted(keys, e.getMessage()));
         }
@@ -91,36 +91,36 @@ final class VerifyCommand implements Callable<Integer> {
 
     private byte[] read(Path path) {
         try {
-            return Files.readAllBytes(surroundings.resolve(path));
+            return Files.readAllBytes(cli.resolve(path));
         } catch (IOException e) {
             throw CommandException.trouble("cannot read %s: %s".formatted(path, e));
         }
     }
 
     private static List<String> summary(Value evidence) {
-        List<Value> hosts = Fields.list(evidence, "hosts");
+        List<Value> hosts = ResponseFields.list(evidence, "hosts");
         Map<String, Integer> ends = new TreeMap<>();
-        hosts.forEach(host -> ends.merge(Fields.text(host, "status"), 1, Integer::sum));
+        hosts.forEach(host -> ends.merge(ResponseFields.text(host, "status"), 1, Integer::sum));
         List<String> lines =
                 new ArrayList<>(
                         List.of(
                                 "OK: signed, and not changed since",
                                 "rollout %s of fleet %s: %s to %s, %s"
                                         .formatted(
-                                                Fields.text(evidence, "rolloutId"),
-                                                Fields.text(evidence, "fleetName"),
-                                                Fields.text(evidence, "kind"),
-                                                Fields.text(evidence, "toRef"),
-                                                Fields.text(evidence, "status")),
+                                                ResponseFields.text(evidence, "rolloutId"),
+                                                ResponseFields.text(evidence, "fleetName"),
+                                                ResponseFields.text(evidence, "kind"),
+                                                ResponseFields.text(evidence, "toRef"),
+                                                ResponseFields.text(evidence, "status")),
                                 "hosts: %d %s".formatted(hosts.size(), ends)));
-        for (Value decision : Fields.list(evidence, "decisions")) {
-            String name = Fields.text(decision, "actorName");
+        for (Value decision : ResponseFields.list(evidence, "decisions")) {
+            String name = ResponseFields.text(decision, "actorName");
             lines.add(
                     "%s %s: %s"
                             .formatted(
-                                    Fields.text(decision, "time"),
-                                    name.isEmpty() ? Fields.text(decision, "actor") : name,
-                                    Fields.text(decision, "message")));
+                                    ResponseFields.text(decision, "time"),
+                                    name.isEmpty() ? ResponseFields.text(decision, "actor") : name,
+                                    ResponseFields.text(decision, "message")));
         }
         return lines;
     }

@@ -10,16 +10,16 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class VersionCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
-    VersionCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    VersionCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
         for (String line : new MyrctlVersion().getVersion()) {
-            surroundings.out().println(line);
+            cli.out().println(line);
         }
         return 0;
     }

@@ -2,8 +2,8 @@ package dev.myriarch.myrctl;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
-import dev.myriarch.myrctl.remote.Fields;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class WaitCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Parameters(index = "0", paramLabel = "WHAT", description = "gitops or rollout.")
     private String what = "";
@@ -65,8 +65,8 @@ final class WaitCommand implements Callable<Integer> {
     /** The status line of the rollout at the last request; null until there is a rollout. */
     private @Nullable String lastSeen;
 
-    WaitCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    WaitCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     /** What is said at the end, and whether it is good news. */
@@ -74,7 +74,7 @@ final class WaitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Server server = options.connect(surroundings)) {
+        try (RestClient server = options.connect(cli)) {
             RolloutWatch watch = new RolloutWatch(RolloutCommand.duration(timeout));
             End end =
                     switch (what) {
@@ -88,25 +88,25 @@ final class WaitCommand implements Callable<Integer> {
                                         "wait for gitops or rollout, not for \"%s\""
                                                 .formatted(what));
                     };
-            surroundings.out().println(Answers.plain(end.text()));
+            cli.out().println(OutputText.plain(end.text()));
             return end.reached() ? 0 : CommandException.NEGATIVE;
         }
     }
 
-    private Optional<End> gitops(Server server) {
+    private Optional<End> gitops(RestClient server) {
         Value status = server.get(Operation.GET_GIT_OPS_STATUS, Map.of(), List.of());
-        if (Fields.text(status, "appliedCommit.sha").startsWith(wanted)) {
+        if (ResponseFields.text(status, "appliedCommit.sha").startsWith(wanted)) {
             return Optional.of(new End(true, "revision %s is applied".formatted(wanted)));
         }
         boolean isRefused =
-                Fields.text(status, "latestCommit.sha").startsWith(wanted)
-                        && Fields.text(status, "state").equals("error");
+                ResponseFields.text(status, "latestCommit.sha").startsWith(wanted)
+                        && ResponseFields.text(status, "state").equals("error");
         return isRefused
                 ? Optional.of(
                         new End(
                                 false,
                                 "revision %s is not applied: %s"
-                                        .formatted(wanted, Fields.text(status, "message"))))
+                                        .formatted(wanted, ResponseFields.text(status, "message"))))
                 : Optional.empty();
     }
 
@@ -116,7 +116,7 @@ final class WaitCommand implements Callable<Integer> {
                 : "the rollout is not " + wanted + (lastSeen == null ? "" : "; " + lastSeen);
     }
 
-    private Optional<End> rollout(Server server) {
+    private Optional<End> rollout(RestClient server) {
         if (name == null) {
             throw CommandException.trouble(
                     "give a rollout ID, or a fleet name for its latest rollout");
@@ -125,9 +125,10 @@ final class WaitCommand implements Callable<Integer> {
                 revision == null
                         ? Optional.of(RolloutWatch.find(server, name))
                         : RolloutWatch.newestOfConfigurations(server, name)
-                                .filter(each -> Fields.text(each, "toRef").startsWith(revision));
+                                .filter(each ->
+                                        ResponseFields.text(each, "toRef").startsWith(revision));
         return found.flatMap(rollout -> {
-            String status = Fields.text(rollout, "status");
+            String status = ResponseFields.text(rollout, "status");
             String line = RolloutWatch.line(rollout);
             lastSeen = line;
             boolean reached = List.of(wanted.split(",")).contains(status);

@@ -2,8 +2,8 @@ package dev.myriarch.myrctl;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.gen.Operation;
-import dev.myriarch.myrctl.remote.Fields;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -20,33 +20,33 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 final class WhoamiCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CliContext cli;
 
     @Mixin private final ServerOptions options = new ServerOptions();
-    @Mixin private final AnswerOption answer = new AnswerOption();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
 
-    WhoamiCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    WhoamiCommand(CliContext cli) {
+        this.cli = cli;
     }
 
     @Override
     public Integer call() {
-        boolean json = answer.isJson("text");
-        try (Server server = options.connect(surroundings)) {
+        boolean json = outputFormat.isJson("text");
+        try (RestClient server = options.connect(cli)) {
             Value me = server.get(Operation.GET_ME, Map.of(), List.of());
-            surroundings
-                    .out()
+            cli.out()
                     .println(
                             json
-                                    ? Answers.json(me)
+                                    ? OutputText.json(me)
                                     : "%s (%s): %s"
                                             .formatted(
-                                                    Fields.text(me, "name"),
-                                                    Fields.text(me, "role"),
+                                                    ResponseFields.text(me, "name"),
+                                                    ResponseFields.text(me, "role"),
                                                     String.join(
                                                             ", ",
-                                                            Fields.list(me, "permissions").stream()
-                                                                    .map(Answers::shown)
+                                                            ResponseFields.list(me, "permissions")
+                                                                    .stream()
+                                                                    .map(OutputText::shown)
                                                                     .toList())));
             return 0;
         }

@@ -53,8 +53,8 @@ final class Admission {
     private final ReentrantLock lock = new ReentrantLock();
     private final TokenBucket replica;
     private final TokenBucket whileBehind;
-    private final ReturnTimes returns;
-    private final Backlog backlog;
+    private final RetryAfterScheduler retryAfterScheduler;
+    private final Backpressure backpressure;
     private final AtomicInteger connections = new AtomicInteger();
     private final Map<UUID, Integer> perToken = new ConcurrentHashMap<>();
     private final SilentConnections silent;
@@ -63,11 +63,11 @@ final class Admission {
     Admission(
             OpampSettings.Limits limits,
             AgentCredentials credentials,
-            Backlog backlog,
+            Backpressure backpressure,
             InstantSource clock) {
-        this.backlog = backlog;
+        this.backpressure = backpressure;
         this.silent = new SilentConnections(2L * limits.connectRate());
-        this.returns = new ReturnTimes(AFTER_RATE, limits);
+        this.retryAfterScheduler = new RetryAfterScheduler(AFTER_RATE, limits);
         double slowRate = SLOWLY * limits.connectRate();
         this.whileBehind = new TokenBucket(slowRate, Math.max(1, slowRate), clock.instant());
         this.limits = limits;
@@ -124,7 +124,7 @@ final class Admission {
             InetAddress client,
             Optional<String> authorization,
             Supplier<AgentCredentials.Certificate> certificate,
-            Transport transport) {
+            OpampTransport transport) {
         Instant now = clock.instant();
         if (stopping) {
             return refused(503, AFTER_SHUTDOWN, "shutdown");
@@ -134,7 +134,7 @@ final class Admission {
             return refused(429, AFTER_RATE, "rate_limited");
         }
         Ticket ticket = new Ticket();
-        if (transport == Transport.WEBSOCKET && !ticket.takePlace()) {
+        if (transport == OpampTransport.WEBSOCKET && !ticket.takePlace()) {
             return refused(503, AFTER_FULL, "too_many");
         }
         AgentCredentials.Certificate shown = stillValid(certificate.get(), now);
@@ -190,24 +190,24 @@ final class Admission {
     private Verdict accept(
             AgentAuthentication.Accepted accepted,
             Optional<Instant> certificateUntil,
-            Transport transport,
+            OpampTransport transport,
             Ticket ticket,
             Instant now) {
         Optional<Verdict.Refused> tooFast = takeReplica(accepted.token(), transport, now);
         if (tooFast.isPresent()) {
             return tooFast.get();
         }
-        if (transport == Transport.WEBSOCKET && !ticket.takeToken(accepted.token())) {
+        if (transport == OpampTransport.WEBSOCKET && !ticket.takeToken(accepted.token())) {
             return refused(429, AFTER_FULL, "token_limit");
         }
-        if (transport == Transport.WEBSOCKET) {
+        if (transport == OpampTransport.WEBSOCKET) {
             silent.add(ticket, accepted.token(), now);
         }
         return new Verdict.Admitted(accepted, ticket, certificateUntil);
     }
 
     private boolean isBehind(Optional<UUID> token, Instant now) {
-        return backlog.isOverloaded() || silent.areTooManyFor(token, now);
+        return backpressure.isOverloaded() || silent.areTooManyFor(token, now);
     }
 
     /** The listener looked at it when the connection began, and polls share one for a long time. */
@@ -226,18 +226,21 @@ final class Admission {
 
     /** After the authentication, so that bad credentials cannot exhaust it. */
     private Optional<Verdict.Refused> takeReplica(
-            Optional<UUID> token, Transport transport, Instant now) {
+            Optional<UUID> token, OpampTransport transport, Instant now) {
         lock.lock();
         try {
             // A poll is no newcomer, and its agent would count as offline after a long wait.
-            boolean isNew = transport == Transport.WEBSOCKET;
+            boolean isNew = transport == OpampTransport.WEBSOCKET;
             if (isNew && isBehind(token, now) && !whileBehind.tryTake(now)) {
-                return Optional.of(refused(429, returns.take(now), "busy"));
+                return Optional.of(refused(429, retryAfterScheduler.take(now), "busy"));
             }
             return replica.tryTake(now)
                     ? Optional.empty()
                     : Optional.of(
-                            refused(429, isNew ? returns.take(now) : AFTER_RATE, "rate_limited"));
+                            refused(
+                                    429,
+                                    isNew ? retryAfterScheduler.take(now) : AFTER_RATE,
+                                    "rate_limited"));
         } finally {
             lock.unlock();
         }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  *
  * @param id the instance UID
  * @param sequence unsigned
- * @param capabilities bit set of {@link Capabilities}, unknown bits kept
+ * @param capabilities bit set of {@link CapabilityBits}, unknown bits kept
  * @param requestsUid the UID is temporary and the agent wants one
  * @param disconnects the agent says good-bye
  */

@@ -24,7 +24,7 @@ final class AgentSession {
     final ReentrantLock turn = new ReentrantLock();
     private final AgentId id;
     private final Peer peer;
-    private final Optional<Channel> channel;
+    private final Optional<PushChannel> channel;
     private final Optional<String> rivalHost;
     private final Instant since;
     private final Optional<UUID> connection;
@@ -50,16 +50,19 @@ final class AgentSession {
      * @param rivalHost host of the agent that was online under this UID when the session began
      */
     AgentSession(
-            Peer peer, Optional<Channel> channel, Optional<String> rivalHost, SessionState state) {
+            Peer peer,
+            Optional<PushChannel> channel,
+            Optional<String> rivalHost,
+            SessionState state) {
         this.id = state.id();
         this.peer = peer;
         this.channel = channel;
         this.rivalHost = rivalHost;
-        this.heardOnly = Answers.to(id).build();
-        this.heardOnlyFramed = Framing.writeFramed(heardOnly);
+        this.heardOnly = ServerMessages.to(id).build();
+        this.heardOnlyFramed = MessageCodec.writeFramed(heardOnly);
         this.state = state;
         this.connection =
-                peer.transport() == Transport.WEBSOCKET && !peer.credential().multiplex()
+                peer.transport() == OpampTransport.WEBSOCKET && !peer.credential().multiplex()
                         ? Optional.of(UuidV7.guessable(state.refreshedAt()))
                         : Optional.empty();
         this.since = state.refreshedAt().truncatedTo(ChronoUnit.MICROS);
@@ -78,7 +81,7 @@ final class AgentSession {
         return peer;
     }
 
-    Optional<Channel> channel() {
+    Optional<PushChannel> channel() {
         return channel;
     }
 
@@ -98,7 +101,7 @@ final class AgentSession {
 
     /** The bytes of an answer for the socket; not to be changed. */
     byte[] framed(ServerToAgent answer) {
-        return answer.equals(heardOnly) ? heardOnlyFramed : Framing.writeFramed(answer);
+        return answer.equals(heardOnly) ? heardOnlyFramed : MessageCodec.writeFramed(answer);
     }
 
     /**

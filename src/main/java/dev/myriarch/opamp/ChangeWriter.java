@@ -36,8 +36,8 @@ final class ChangeWriter {
     }
 
     /** Of a message that comes over this session. */
-    Origin origin(AgentSession session) {
-        return new Origin(session.peer(), replica, session.connection(), onlyReplica);
+    MessageOrigin origin(AgentSession session) {
+        return new MessageOrigin(session.peer(), replica, session.connection(), onlyReplica);
     }
 
     void onlyReplica(boolean isOnly) {

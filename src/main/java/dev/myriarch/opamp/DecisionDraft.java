@@ -14,14 +14,14 @@ import java.util.Map;
  */
 final class DecisionDraft {
     private final AgentMessage message;
-    private final Origin origin;
+    private final MessageOrigin origin;
     private final Instant now;
     private final List<AgentWrite> changes = new ArrayList<>();
     private SessionState state;
     private boolean assign;
     private boolean requestComponents;
 
-    DecisionDraft(SessionState state, AgentMessage message, Origin origin, Instant now) {
+    DecisionDraft(SessionState state, AgentMessage message, MessageOrigin origin, Instant now) {
         this.state = state;
         this.message = message;
         this.origin = origin;
@@ -32,7 +32,7 @@ final class DecisionDraft {
         return message;
     }
 
-    Origin origin() {
+    MessageOrigin origin() {
         return origin;
     }
 

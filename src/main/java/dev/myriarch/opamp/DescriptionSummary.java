@@ -66,7 +66,7 @@ record DescriptionSummary(
         if (sdk && !isCollector(capabilities)) {
             return AgentKind.SDK;
         }
-        return Capabilities.has(capabilities, Capabilities.ACCEPTS_REMOTE_CONFIG)
+        return CapabilityBits.has(capabilities, CapabilityBits.ACCEPTS_REMOTE_CONFIG)
                 ? AgentKind.COLLECTOR
                 : AgentKind.UNKNOWN;
     }
@@ -76,7 +76,7 @@ record DescriptionSummary(
         return serviceName.startsWith("otelcol")
                 || serviceName.equals("io.opentelemetry.collector")
                 || (collectorHost
-                        && Capabilities.has(capabilities, Capabilities.REPORTS_COMPONENTS));
+                        && CapabilityBits.has(capabilities, CapabilityBits.REPORTS_COMPONENTS));
     }
 
     private static String print(

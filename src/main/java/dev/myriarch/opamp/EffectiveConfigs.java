@@ -35,7 +35,7 @@ final class EffectiveConfigs {
 
     private final SecretRedactor redactor;
     private final long maxBytes;
-    private final LargeReports largeReports;
+    private final LargeReportLimiter largeReports;
     private final Map<AgentId, LastReport> lastReports = new ConcurrentHashMap<>();
 
     /**
@@ -44,7 +44,7 @@ final class EffectiveConfigs {
      */
     private record LastReport(byte[] digest, ConfigHash hash) {}
 
-    EffectiveConfigs(SecretRedactor redactor, long maxBytes, LargeReports largeReports) {
+    EffectiveConfigs(SecretRedactor redactor, long maxBytes, LargeReportLimiter largeReports) {
         this.largeReports = largeReports;
         this.redactor = redactor;
         this.maxBytes = maxBytes;

@@ -21,7 +21,8 @@ final class FieldDecider {
         draft.add(new AgentWrite.Fields(changed));
         changed.get(ReportedField.PACKAGES)
                 .ifPresent(report ->
-                        PackageNews.addEvents(draft, stored.get(ReportedField.PACKAGES), report));
+                        PackageStatusDiff.addEvents(
+                                draft, stored.get(ReportedField.PACKAGES), report));
         draft.contents(contents.withFields(stored.with(changed)));
     }
 }

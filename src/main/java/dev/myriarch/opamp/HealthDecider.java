@@ -58,7 +58,7 @@ final class HealthDecider {
 
     private static void store(DecisionDraft draft, HealthReport report, boolean news) {
         KnownAgent.Contents contents = draft.agent().contents();
-        String print = HealthPrint.of(report.tree());
+        String print = HealthFingerprint.of(report.tree());
         if (contents.healthPrint().filter(print::equals).isPresent()) {
             return;
         }

@@ -184,7 +184,7 @@ record KnownAgent(
                 agent.reported().remoteConfig(),
                 new Contents(
                         AnnouncedHealth.stored(agent.reported()),
-                        agent.reported().health().map(HealthPrint::of),
+                        agent.reported().health().map(HealthFingerprint::of),
                         agent.reported().effectiveConfig(),
                         agent.reported().components().map(Reported.Components::reported),
                         agent.reported()
@@ -264,6 +264,6 @@ record KnownAgent(
 
     boolean acceptsRemoteConfig() {
         return kind != AgentKind.SDK
-                && Capabilities.has(capabilities, Capabilities.ACCEPTS_REMOTE_CONFIG);
+                && CapabilityBits.has(capabilities, CapabilityBits.ACCEPTS_REMOTE_CONFIG);
     }
 }

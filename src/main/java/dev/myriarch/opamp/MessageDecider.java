@@ -18,7 +18,7 @@ final class MessageDecider {
     private MessageDecider() {}
 
     static MessageDecision decide(
-            SessionState state, AgentMessage message, Origin origin, Instant now) {
+            SessionState state, AgentMessage message, MessageOrigin origin, Instant now) {
         SessionState checked =
                 hasGap(state, message) ? state.withAsked(state.asked().withGap()) : state;
         boolean fullState = needsFullState(checked, message, origin, now);
@@ -56,7 +56,7 @@ final class MessageDecider {
      * something was lost, whatever the message holds.
      */
     private static boolean needsFullState(
-            SessionState state, AgentMessage message, Origin origin, Instant now) {
+            SessionState state, AgentMessage message, MessageOrigin origin, Instant now) {
         if (message.disconnects()) {
             return false;
         }
@@ -78,11 +78,11 @@ final class MessageDecider {
      * waits for {@link #GAP_PAUSE} after the previous one, unless the numbers go back.
      */
     private static boolean isGapDue(
-            SessionState state, AgentMessage message, Origin origin, Instant now) {
+            SessionState state, AgentMessage message, MessageOrigin origin, Instant now) {
         if (!state.asked().gapPending()) {
             return false;
         }
-        return state.transport() == Transport.WEBSOCKET
+        return state.transport() == OpampTransport.WEBSOCKET
                 || origin.onlyReplica()
                 || (hasGap(state, message)
                         && Long.compareUnsigned(

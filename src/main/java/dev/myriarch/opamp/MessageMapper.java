@@ -30,7 +30,7 @@ final class MessageMapper {
     private static final int MAX_COMPONENT_NAME = 128;
 
     private final SecretRedactor redactor;
-    private final LargeReports largeReports = new LargeReports();
+    private final LargeReportLimiter largeReports = new LargeReportLimiter();
     private final EffectiveConfigs effectiveConfigs;
 
     MessageMapper(SecretRedactor redactor, long maxEffectiveConfigBytes) {
@@ -45,14 +45,14 @@ final class MessageMapper {
      * @throws dev.myriarch.base.MyriarchException when it is large, and others take too long
      */
     Optional<AgentMessage> map(AgentToServer message) {
-        boolean isLarge = LargeReports.isLarge(message);
+        boolean isLarge = LargeReportLimiter.isLarge(message);
         return id(message.getInstanceUid())
                 .map(id ->
                         new AgentMessage(
                                 id,
                                 message.getSequenceNum(),
                                 message.getCapabilities(),
-                                Capabilities.has(
+                                CapabilityBits.has(
                                         message.getFlags(),
                                         AgentToServerFlags
                                                 .AgentToServerFlags_RequestInstanceUid_VALUE),

@@ -51,7 +51,7 @@ final class MessageProcessor {
     record Steps(
             FleetEvaluation fleets,
             UpdaterLinking linking,
-            AnswerBuilder answers,
+            ResponseBuilder responses,
             ConfigProver prover,
             OperatorRequests requests) {}
 
@@ -79,7 +79,7 @@ final class MessageProcessor {
         messages.forEach(message -> heard(session, message, now));
         boolean fresh = refresh.readWhenDue(session, now);
         steps.requests().takeResync(session);
-        Origin origin = writer.origin(session);
+        MessageOrigin origin = writer.origin(session);
         MessageDecision all = MessageDecision.nothing(session.state());
         for (AgentMessage message : messages) {
             MessageDecision next = MessageDecider.decide(all.state(), message, origin, now);
@@ -129,7 +129,7 @@ final class MessageProcessor {
                 && !FleetEvaluation.isOwed(session)
                 && !session.owesLink()
                 && agent.uncompared().isEmpty()
-                && steps.answers().owesNothing(decision.state(), now);
+                && steps.responses().owesNothing(decision.state(), now);
     }
 
     private void heard(AgentSession session, AgentMessage message, Instant now) {
@@ -160,18 +160,18 @@ final class MessageProcessor {
         if (wasDeleted) {
             session.state(session.state().askingForFullState(now));
         }
-        long flags = decision.requestFullState() || wasDeleted ? Answers.FULL_STATE : 0;
+        long flags = decision.requestFullState() || wasDeleted ? ServerMessages.FULL_STATE : 0;
         answer.setFlags(flags | askForComponents(session, decision.requestComponents(), now));
         boolean restart =
                 !messages.getLast().disconnects()
-                        && steps.answers().reconcile(session, fresh, now, answer);
+                        && steps.responses().reconcile(session, fresh, now, answer);
         announceMark(session, before);
         boolean proven = written && steps.prover().prove(session, messages, now);
         if ((written && !decision.changes().isEmpty()) || proven) {
             bus.publish(new BusEvent.AgentStateChanged(List.of(session.id())));
         }
         // A command replaces everything else, so it waits for an answer that says nothing.
-        if (Answers.saysSomething(answer)) {
+        if (ServerMessages.saysSomething(answer)) {
             return answer.build();
         }
         return restart
@@ -211,12 +211,12 @@ final class MessageProcessor {
                         .map(at -> !now.isBefore(at.plus(ASK_AGAIN)))
                         .orElse(wanted);
         if (!due
-                || !Capabilities.has(
-                        state.agent().capabilities(), Capabilities.REPORTS_COMPONENTS)) {
+                || !CapabilityBits.has(
+                        state.agent().capabilities(), CapabilityBits.REPORTS_COMPONENTS)) {
             return 0;
         }
         session.state(state.withAsked(state.asked().withComponents(Optional.of(now))));
-        return Answers.COMPONENTS;
+        return ServerMessages.COMPONENTS;
     }
 
     /** Reads the agent again and builds what it is owed; empty when that is nothing. */
@@ -230,13 +230,15 @@ final class MessageProcessor {
         ServerToAgent.Builder answer = session.answer();
         if (session.state().asked().fullStateWanted()) {
             session.state(session.state().askingForFullState(now));
-            answer.setFlags(Answers.FULL_STATE);
+            answer.setFlags(ServerMessages.FULL_STATE);
         }
         KnownAgent read = session.state().agent();
         // The command follows by itself, see command.
-        boolean _ = steps.answers().reconcile(session, true, now, answer);
+        boolean _ = steps.responses().reconcile(session, true, now, answer);
         announceMark(session, read);
-        return Answers.saysSomething(answer) ? Optional.of(answer.build()) : Optional.empty();
+        return ServerMessages.saysSomething(answer)
+                ? Optional.of(answer.build())
+                : Optional.empty();
     }
 
     /** The restart command that the agent is owed, after everything else was sent. */

@@ -1,7 +1,7 @@
 package dev.myriarch.opamp;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.base.Crowd;
+import dev.myriarch.base.BurstScope;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.http.PeerMemory;
 import dev.myriarch.opamp.proto.AgentToServer;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * One WebSocket of an agent, or of a gateway that speaks for many. Messages come on the reading
  * thread; pushes and the end of the server come on others.
  */
-final class OpampConnection implements WebSocketHandler, Channel {
+final class OpampConnection implements WebSocketHandler, PushChannel {
     private static final int CLOSE_GOING_AWAY = 1001;
     private static final int CLOSE_PROTOCOL = 1002;
     private static final int CLOSE_UNSUPPORTED = 1003;
@@ -35,8 +35,8 @@ final class OpampConnection implements WebSocketHandler, Channel {
     private final Peer peer;
     private final OpampMetrics metrics;
     private final PeerMemory memory;
-    private final Conversation conversation;
-    private final Beat.Member beat;
+    private final OpampConversation conversation;
+    private final ReportBatchWindow.Member beat;
     private final Consumer<OpampConnection> onOpened;
     private final Runnable onMessage;
     private final Consumer<OpampConnection> onClosed;
@@ -53,7 +53,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
      */
     OpampConnection(
             Peer peer,
-            Function<Channel, Conversation> conversation,
+            Function<PushChannel, OpampConversation> conversation,
             Consumer<OpampConnection> onOpened,
             Runnable onMessage,
             Consumer<OpampConnection> onClosed,
@@ -70,7 +70,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
     }
 
     /** Hands calls on; the connection itself does not leave its constructor half built. */
-    private final class Handle implements Channel {
+    private final class Handle implements PushChannel {
         @Override
         public void send(ServerToAgent message) throws IOException {
             OpampConnection.this.send(message);
@@ -104,7 +104,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
             return false;
         }
         // The first message after a reconnection looks like a heartbeat, but has to be stored.
-        boolean isReport = !conversation.hasBegun() || Heartbeat.read(bytes).isEmpty();
+        boolean isReport = !conversation.hasBegun() || HeartbeatParser.read(bytes).isEmpty();
         isBatched = isReport && beat.await();
         return true;
     }
@@ -112,7 +112,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
     @Override
     public void burst(List<byte[]> messages) {
         onMessage.run();
-        Crowd.run(isBatched, () -> replyToAll(new ArrayDeque<>(messages)));
+        BurstScope.run(isBatched, () -> replyToAll(new ArrayDeque<>(messages)));
     }
 
     private void replyToAll(Queue<byte[]> open) {
@@ -133,7 +133,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
             return () -> {};
         }
         if (memory.waiting(PeerMemory.Kind.AGENTS) > 0) {
-            Workplaces.releasePermit();
+            MessageConcurrencyLimiter.releasePermit();
         }
         Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes);
         if (turn.isEmpty()) {
@@ -146,22 +146,22 @@ final class OpampConnection implements WebSocketHandler, Channel {
 
     /** Takes the first message, and those that are stored with it; what it gives sends answers. */
     private Runnable reply(Queue<byte[]> open) {
-        return switch (Framing.readFramed(open.remove())) {
-            case Framing.Decoded.Malformed(String reason) -> {
-                metrics.malformed(Transport.WEBSOCKET);
+        return switch (MessageCodec.readFramed(open.remove())) {
+            case MessageCodec.Decoded.Malformed(String reason) -> {
+                metrics.malformed(OpampTransport.WEBSOCKET);
                 yield () -> {
-                    answer(Answers.badRequest(ByteString.EMPTY, reason));
+                    answer(ServerMessages.badRequest(ByteString.EMPTY, reason));
                     if (++malformed >= MAX_MALFORMED) {
                         close(CLOSE_PROTOCOL, "too many malformed messages");
                     }
                 };
             }
-            case Framing.Decoded.Message(AgentToServer first) -> {
+            case MessageCodec.Decoded.Message(AgentToServer first) -> {
                 malformed = 0;
                 List<AgentToServer> together = withFollowers(first, open);
                 long since = System.nanoTime();
-                Conversation.Reply reply = conversation.receive(together);
-                together.forEach(_ -> metrics.received(Transport.WEBSOCKET, since));
+                OpampConversation.Reply reply = conversation.receive(together);
+                together.forEach(_ -> metrics.received(OpampTransport.WEBSOCKET, since));
                 yield () -> answer(together, reply);
             }
         };
@@ -170,8 +170,8 @@ final class OpampConnection implements WebSocketHandler, Channel {
     private List<AgentToServer> withFollowers(AgentToServer first, Queue<byte[]> open) {
         List<AgentToServer> together = new ArrayList<>(List.of(first));
         while (!open.isEmpty()
-                && Framing.readFramed(open.element())
-                        instanceof Framing.Decoded.Message(AgentToServer next)
+                && MessageCodec.readFramed(open.element())
+                        instanceof MessageCodec.Decoded.Message(AgentToServer next)
                 && conversation.takesTogether(together, next)) {
             together.add(next);
             open.remove();
@@ -180,13 +180,13 @@ final class OpampConnection implements WebSocketHandler, Channel {
     }
 
     /** Each message gets an answer, and the last one says what there is to say. */
-    private void answer(List<AgentToServer> together, Conversation.Reply reply) {
+    private void answer(List<AgentToServer> together, OpampConversation.Reply reply) {
         for (AgentToServer earlier : together.subList(0, together.size() - 1)) {
-            answer(Answers.to(earlier.getInstanceUid()).build());
+            answer(ServerMessages.to(earlier.getInstanceUid()).build());
         }
         switch (reply) {
-            case Conversation.Reply.Answer(ServerToAgent answer) -> answer(answer);
-            case Conversation.Reply.Close(ServerToAgent last, String reason) -> {
+            case OpampConversation.Reply.Answer(ServerToAgent answer) -> answer(answer);
+            case OpampConversation.Reply.Close(ServerToAgent last, String reason) -> {
                 answer(last);
                 close(SessionManager.CLOSE_POLICY, reason);
             }
@@ -195,7 +195,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
 
     @Override
     public Optional<byte[]> answerNow(byte[] bytes) {
-        Optional<AgentMessage> heartbeat = Heartbeat.read(bytes);
+        Optional<AgentMessage> heartbeat = HeartbeatParser.read(bytes);
         if (heartbeat.isEmpty() || credentialEnded.isPresent()) {
             return Optional.empty();
         }
@@ -203,7 +203,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
         Optional<byte[]> answer = conversation.receiveNow(heartbeat.get());
         if (answer.isPresent()) {
             malformed = 0;
-            metrics.received(Transport.WEBSOCKET, since);
+            metrics.received(OpampTransport.WEBSOCKET, since);
             metrics.sent();
         }
         return answer;
@@ -250,7 +250,7 @@ final class OpampConnection implements WebSocketHandler, Channel {
         if (current == null) {
             throw new IOException("the connection is not open yet");
         }
-        current.send(Framing.writeFramed(message));
+        current.send(MessageCodec.writeFramed(message));
         metrics.sent();
     }
 

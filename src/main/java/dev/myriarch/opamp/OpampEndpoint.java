@@ -61,7 +61,7 @@ final class OpampEndpoint implements HttpHandler {
                 PlainHttp.refuse(exchange, 404, "there is nothing below the OpAMP path");
             } else if (method.equals("POST")) {
                 if (isProtobuf(exchange)) {
-                    admitted(exchange, Transport.HTTP);
+                    admitted(exchange, OpampTransport.HTTP);
                 } else {
                     PlainHttp.refuse(exchange, 415, "POST takes " + PROTOBUF);
                 }
@@ -72,12 +72,12 @@ final class OpampEndpoint implements HttpHandler {
                 exchange.getResponseHeaders().set("Upgrade", "websocket");
                 PlainHttp.refuse(exchange, 426, "GET has to ask for a WebSocket");
             } else {
-                admitted(exchange, Transport.WEBSOCKET);
+                admitted(exchange, OpampTransport.WEBSOCKET);
             }
         }
     }
 
-    private void admitted(HttpExchange exchange, Transport transport) throws IOException {
+    private void admitted(HttpExchange exchange, OpampTransport transport) throws IOException {
         var client = web.clientAddress().of(exchange);
         Optional<String> authorization =
                 Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"));
@@ -150,15 +150,16 @@ final class OpampEndpoint implements HttpHandler {
     private record Answer(int status, byte[] body) {}
 
     private Answer answer(CredentialWatch.Poll poll, byte[] bytes) {
-        return switch (Framing.readPlain(bytes)) {
-            case Framing.Decoded.Malformed(String reason) -> {
-                metrics.malformed(Transport.HTTP);
-                yield new Answer(400, Answers.badRequest(ByteString.EMPTY, reason).toByteArray());
+        return switch (MessageCodec.readPlain(bytes)) {
+            case MessageCodec.Decoded.Malformed(String reason) -> {
+                metrics.malformed(OpampTransport.HTTP);
+                yield new Answer(
+                        400, ServerMessages.badRequest(ByteString.EMPTY, reason).toByteArray());
             }
-            case Framing.Decoded.Message(AgentToServer message) -> {
+            case MessageCodec.Decoded.Message(AgentToServer message) -> {
                 long since = System.nanoTime();
                 Answer answer = new Answer(200, conversations.poll(poll, message).toByteArray());
-                metrics.received(Transport.HTTP, since);
+                metrics.received(OpampTransport.HTTP, since);
                 metrics.sent();
                 yield answer;
             }

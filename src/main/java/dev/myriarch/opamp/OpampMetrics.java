@@ -48,9 +48,9 @@ final class OpampMetrics {
                 List.of("direction", "transport"),
                 () ->
                         Map.of(
-                                List.of("in", Transport.WEBSOCKET.text()),
+                                List.of("in", OpampTransport.WEBSOCKET.text()),
                                 (double) receivedByWebSocket.sum(),
-                                List.of("in", Transport.HTTP.text()),
+                                List.of("in", OpampTransport.HTTP.text()),
                                 (double) receivedByHttp.sum(),
                                 List.of("out", ""),
                                 (double) sent.sum()));
@@ -120,9 +120,9 @@ final class OpampMetrics {
                 List.of("transport"),
                 () ->
                         Map.of(
-                                List.of(Transport.WEBSOCKET.text()),
+                                List.of(OpampTransport.WEBSOCKET.text()),
                                 (double) connections.getAsInt(),
-                                List.of(Transport.HTTP.text()),
+                                List.of(OpampTransport.HTTP.text()),
                                 (double) polling.getAsInt()));
         registry.gauge(
                 "myriarch_opamp_sessions", "Agents connected to this replica.", sessions::getAsInt);
@@ -145,8 +145,8 @@ final class OpampMetrics {
      *
      * @param since {@link System#nanoTime} when that began
      */
-    void received(Transport transport, long since) {
-        (transport == Transport.HTTP ? receivedByHttp : receivedByWebSocket).increment();
+    void received(OpampTransport transport, long since) {
+        (transport == OpampTransport.HTTP ? receivedByHttp : receivedByWebSocket).increment();
         durations.observe(Duration.ofNanos(System.nanoTime() - since));
     }
 
@@ -155,7 +155,7 @@ final class OpampMetrics {
         sent.increment();
     }
 
-    void malformed(Transport transport) {
+    void malformed(OpampTransport transport) {
         malformed.increment(transport.text());
     }
 

@@ -311,16 +311,16 @@ public final class OpampServer implements AutoCloseable {
 
         private ServerToAgent answer(CredentialWatch.Poll poll, AgentToServer wire) {
             if (poll.hasEnded()) {
-                return Answers.badRequest(wire.getInstanceUid(), CredentialWatch.ENDED);
+                return ServerMessages.badRequest(wire.getInstanceUid(), CredentialWatch.ENDED);
             }
             return switch (conversation(poll.peer(), Optional.empty()).receive(wire)) {
-                case Conversation.Reply.Answer(ServerToAgent answer) -> answer;
-                case Conversation.Reply.Close(ServerToAgent last, _) -> last;
+                case OpampConversation.Reply.Answer(ServerToAgent answer) -> answer;
+                case OpampConversation.Reply.Close(ServerToAgent last, _) -> last;
             };
         }
 
-        private Conversation conversation(Peer peer, Optional<Channel> channel) {
-            return new Conversation(peer, channel, manager, mapper, ports.clock());
+        private OpampConversation conversation(Peer peer, Optional<PushChannel> channel) {
+            return new OpampConversation(peer, channel, manager, mapper, ports.clock());
         }
 
         private WebSocketOptions options() {

@@ -111,7 +111,7 @@ final class OperatorRequests {
         if (agent.kind() == AgentKind.BRIDGE) {
             return Optional.of("a Bridge speaks for many collectors");
         }
-        return Capabilities.has(agent.capabilities(), Capabilities.ACCEPTS_RESTART)
+        return CapabilityBits.has(agent.capabilities(), CapabilityBits.ACCEPTS_RESTART)
                 ? Optional.empty()
                 : Optional.of("the agent does not accept the command any more");
     }
@@ -161,7 +161,7 @@ final class OperatorRequests {
     }
 
     private static ServerToAgent command(AgentId id) {
-        return Answers.to(id)
+        return ServerMessages.to(id)
                 .setCommand(
                         ServerToAgentCommand.newBuilder().setType(CommandType.CommandType_Restart))
                 .build();

@@ -59,7 +59,7 @@ final class PackageRule {
         Optional<PackageOffer> offer = agent.wanted().packages();
         if (offer.isEmpty()
                 || agent.kind() != AgentKind.UPDATER
-                || !Capabilities.has(agent.capabilities(), Capabilities.ACCEPTS_PACKAGES)) {
+                || !CapabilityBits.has(agent.capabilities(), CapabilityBits.ACCEPTS_PACKAGES)) {
             return Optional.empty();
         }
         Optional<Sent> sent = state.offers().sentPackages().filter(last -> last.isOf(offer.get()));

@@ -13,7 +13,7 @@ import java.util.Optional;
 record Peer(
         AgentAuthentication.Accepted credential,
         String remoteAddress,
-        Transport transport,
+        OpampTransport transport,
         Optional<Instant> certificateUntil) {
     private static final String NO_CREDENTIAL = "none";
 

@@ -100,7 +100,7 @@ final class Presence {
     /** A session of a stored agent began. */
     void connected(AgentSession session, Agent agent) {
         Instant now = clock.instant();
-        if (session.peer().transport() == Transport.HTTP && agent.connection().online()) {
+        if (session.peer().transport() == OpampTransport.HTTP && agent.connection().online()) {
             events.inOrder(session.id(), () -> writer.markOnline(session, now));
             return;
         }

@@ -37,7 +37,7 @@ final class Reconciler {
         Optional<PackageRule.Reason> packages =
                 PackageRule.due(state, view.tokenLifetime(), view.now());
         // Another replica may have heard of this offer already.
-        if (packages.isPresent() && state.transport() == Transport.HTTP && !view.fresh()) {
+        if (packages.isPresent() && state.transport() == OpampTransport.HTTP && !view.fresh()) {
             return new Reconciliation.ReadAgain();
         }
         return switch (config(state, view)) {
@@ -79,7 +79,7 @@ final class Reconciler {
         Reconciliation due = offer(state, desired.get(), view);
         // Polls of one agent are spread over the replicas, and another may know better.
         return due.equals(Reconciliation.Owed.NOTHING)
-                        || state.transport() == Transport.WEBSOCKET
+                        || state.transport() == OpampTransport.WEBSOCKET
                         || view.fresh()
                 ? due
                 : new Reconciliation.ReadAgain();

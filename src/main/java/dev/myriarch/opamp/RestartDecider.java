@@ -46,7 +46,7 @@ final class RestartDecider {
         // Polls may have told another replica how it went.
         if (watch.get().backAt().isEmpty()
                 && draft.agent().stored()
-                && draft.state().transport() == Transport.WEBSOCKET) {
+                && draft.state().transport() == OpampTransport.WEBSOCKET) {
             draft.event(
                     AgentEventType.RESTART_UNCONFIRMED,
                     "the collector did not report that it was restarted",

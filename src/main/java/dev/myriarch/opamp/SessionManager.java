@@ -35,15 +35,15 @@ final class SessionManager {
     private final AgentSessions sessions;
     private final ChangeWriter writer;
     private final MessageProcessor processor;
-    private final Pushes pushes;
+    private final PushSender pushes;
     private final Rebinding rebinding;
     private final OperatorRequests requests;
     private final Presence presence;
     private final PackageOffering packages;
-    private final Displacements displacements = new Displacements();
-    private final Backlog backlog = new Backlog();
-    private final Conflicts conflicts;
-    private final Rivals rivals;
+    private final SessionFlapDetector flapDetector = new SessionFlapDetector();
+    private final Backpressure backpressure = new Backpressure();
+    private final UidConflictRecorder conflicts;
+    private final CrossReplicaCloneDetector cloneDetector;
     private final Duration mostForOlder;
     private final FailureLog failures;
     private volatile boolean stopping;
@@ -60,8 +60,10 @@ final class SessionManager {
         this.failures = new FailureLog(LOG, ports.clock());
         this.mostForOlder = settings.sendTimeout();
         this.presence = new Presence(ports, sessions, writer);
-        this.conflicts = new Conflicts(store, writer);
-        this.rivals = new Rivals(store, ports.bus(), conflicts, writer, settings.replica());
+        this.conflicts = new UidConflictRecorder(store, writer);
+        this.cloneDetector =
+                new CrossReplicaCloneDetector(
+                        store, ports.bus(), conflicts, writer, settings.replica());
         this.rebinding =
                 new Rebinding(
                         ports.authenticator(), ports.inventory().audited(), settings.rebind());
@@ -81,7 +83,7 @@ final class SessionManager {
                         store,
                         writer,
                         ports.bus(),
-                        rivals,
+                        cloneDetector,
                         packages,
                         settings.offlineAfter());
         ConfigProver prover = new ConfigProver(inventory, ports.redactor(), writer, metrics);
@@ -95,7 +97,7 @@ final class SessionManager {
                                 new FleetEvaluation(inventory.assigner(), refresh, failures),
                                 new UpdaterLinking(
                                         store, inventory.links(), writer, ports.bus(), failures),
-                                new AnswerBuilder(
+                                new ResponseBuilder(
                                         inventory,
                                         writer,
                                         packages,
@@ -104,18 +106,18 @@ final class SessionManager {
                                         metrics),
                                 prover,
                                 requests));
-        this.pushes = new Pushes(ports, sessions, processor, backlog, metrics, failures);
+        this.pushes = new PushSender(ports, sessions, processor, backpressure, metrics, failures);
     }
 
     FailureLog failures() {
         return failures;
     }
 
-    Backlog backpressure() {
-        return backlog;
+    Backpressure backpressure() {
+        return backpressure;
     }
 
-    Pushes pushes() {
+    PushSender pushes() {
         return pushes;
     }
 
@@ -140,7 +142,7 @@ final class SessionManager {
         record Replaced() implements Processed {}
     }
 
-    Opening open(Peer peer, Optional<Channel> channel, AgentMessage message) {
+    Opening open(Peer peer, Optional<PushChannel> channel, AgentMessage message) {
         Optional<AgentSession> pooled = pooled(peer, message.id());
         if (pooled.isPresent()) {
             return new Opening.Opened(pooled.get());
@@ -214,13 +216,13 @@ final class SessionManager {
 
     /** Whether the connection would displace another one that displaced it before. */
     private boolean isFlapping(
-            Peer peer, Optional<Channel> channel, AgentMessage message, Instant now) {
+            Peer peer, Optional<PushChannel> channel, AgentMessage message, Instant now) {
         return channel.isPresent()
                 && !peer.credential().multiplex()
                 && sessions.find(message.id())
                         .filter(older -> older.channel().isPresent())
                         .filter(older -> !older.peer().credential().multiplex())
-                        .filter(older -> displacements.isClone(older, message, now))
+                        .filter(older -> flapDetector.isClone(older, message, now))
                         .isPresent();
     }
 
@@ -235,7 +237,7 @@ final class SessionManager {
                 session.announceLater(stored.get());
                 if (session.connection().isEmpty()
                         || message.report().description().isPresent()
-                        || !rivals.isElsewhere(stored.get())) {
+                        || !cloneDetector.isElsewhere(stored.get())) {
                     announce(session, stored.get());
                 }
             }
@@ -251,8 +253,8 @@ final class SessionManager {
     private void announce(AgentSession session, Agent stored) {
         presence.connected(session, stored);
         session.announced();
-        if (rivals.isElsewhere(stored)) {
-            rivals.moved(stored);
+        if (cloneDetector.isElsewhere(stored)) {
+            cloneDetector.moved(stored);
             // The older connection may have been in the middle of a message.
             session.wantRefresh();
         }
@@ -262,8 +264,8 @@ final class SessionManager {
     private Optional<AgentSession> pooled(Peer peer, AgentId id) {
         return sessions.find(id)
                 .filter(session ->
-                        peer.transport() == Transport.HTTP
-                                && session.peer().transport() == Transport.HTTP
+                        peer.transport() == OpampTransport.HTTP
+                                && session.peer().transport() == OpampTransport.HTTP
                                 && session.peer()
                                         .credential()
                                         .credential()
@@ -306,13 +308,14 @@ final class SessionManager {
 
     /** Whether a connection speaks for the agent, here or on another replica. */
     boolean isHeld(AgentId id) {
-        return sessions.find(id).isPresent() || rivals.isHeldElsewhere(id);
+        return sessions.find(id).isPresent() || cloneDetector.isHeldElsewhere(id);
     }
 
     /** An agent that another replica held is connected to {@code replica} now. */
     void moved(AgentId id, String replica) {
         sessions.find(id)
-                .ifPresent(session -> rivals.movedTo(session, replica, ports.clock().instant()));
+                .ifPresent(session ->
+                        cloneDetector.movedTo(session, replica, ports.clock().instant()));
     }
 
     /**
@@ -341,11 +344,10 @@ final class SessionManager {
                 return new Processed.Clone();
             }
             Instant now = ports.clock().instant();
-            if (rivals.isClone(session, peer, message, now)) {
+            if (cloneDetector.isClone(session, peer, message, now)) {
                 return new Processed.Clone();
             }
-            if (session.channel().isEmpty()
-                    && displacements.isPollingClone(session, message, now)) {
+            if (session.channel().isEmpty() && flapDetector.isPollingClone(session, message, now)) {
                 conflicts.add(session.id(), peer, POLLING, now);
                 return new Processed.Clone();
             }
@@ -473,7 +475,7 @@ final class SessionManager {
     /** A push keeps the turn for as long as its agent does not read. */
     private static void releasePermitIfBusy(AgentSession session) {
         if (session.turn.isLocked()) {
-            Workplaces.releasePermit();
+            MessageConcurrencyLimiter.releasePermit();
         }
     }
 }

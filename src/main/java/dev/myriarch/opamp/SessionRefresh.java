@@ -20,7 +20,7 @@ final class SessionRefresh {
     private final AgentStore store;
     private final ChangeWriter writer;
     private final EventBus bus;
-    private final Rivals rivals;
+    private final CrossReplicaCloneDetector cloneDetector;
     private final PackageOffering packages;
     private final Duration offlineAfter;
 
@@ -29,7 +29,7 @@ final class SessionRefresh {
             AgentStore store,
             ChangeWriter writer,
             EventBus bus,
-            Rivals rivals,
+            CrossReplicaCloneDetector cloneDetector,
             PackageOffering packages,
             Duration offlineAfter) {
         this.offlineAfter = offlineAfter;
@@ -37,7 +37,7 @@ final class SessionRefresh {
         this.store = store;
         this.writer = writer;
         this.bus = bus;
-        this.rivals = rivals;
+        this.cloneDetector = cloneDetector;
         this.packages = packages;
     }
 
@@ -86,7 +86,7 @@ final class SessionRefresh {
         if (back) {
             bus.publish(new BusEvent.AgentStateChanged(List.of(session.id())));
         }
-        agent.ifPresent(stored -> rivals.look(session, stored, now));
+        agent.ifPresent(stored -> cloneDetector.look(session, stored, now));
         session.state(packages.read(session.state().refreshed(agent, now)));
         sessions.wasRead(session);
         if (back && session.missesReports()) {

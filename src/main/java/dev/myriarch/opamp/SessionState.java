@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  */
 record SessionState(
         AgentId id,
-        Transport transport,
+        OpampTransport transport,
         KnownAgent agent,
         OfferHistory offers,
         OptionalLong lastSequence,
@@ -22,11 +22,12 @@ record SessionState(
         CollectorWatch collector,
         Instant refreshedAt) {
 
-    static SessionState start(AgentId id, Transport transport, Optional<Agent> agent, Instant now) {
+    static SessionState start(
+            AgentId id, OpampTransport transport, Optional<Agent> agent, Instant now) {
         return start(id, transport, known(agent), now);
     }
 
-    static SessionState start(AgentId id, Transport transport, KnownAgent agent, Instant now) {
+    static SessionState start(AgentId id, OpampTransport transport, KnownAgent agent, Instant now) {
         return new SessionState(
                 id,
                 transport,
@@ -89,7 +90,7 @@ record SessionState(
 
     /** Never of an agent that polls, whose answer may go to another replica. */
     boolean awaitsFullState() {
-        return asked.fullStateAwaited() && transport == Transport.WEBSOCKET;
+        return asked.fullStateAwaited() && transport == OpampTransport.WEBSOCKET;
     }
 
     SessionState withRestart(Optional<RestartWatch> watch) {

@@ -1,8 +1,8 @@
 package dev.myriarch.outbound;
 
-import dev.myriarch.http.ClientAnswer;
+import dev.myriarch.http.ClientResponse;
 import dev.myriarch.http.Deadline;
-import dev.myriarch.http.KnownCertificate;
+import dev.myriarch.http.PinnedCertificate;
 import dev.myriarch.http.RequestText;
 import dev.myriarch.http.TlsContexts;
 import dev.myriarch.outbound.OutboundException.Kind;
@@ -36,14 +36,15 @@ public final class HttpCaller {
         settings.caFile().ifPresent(caFiles::add);
         this.tls =
                 options.known()
-                        .map(KnownCertificate::context)
+                        .map(PinnedCertificate::context)
                         .orElseGet(() -> TlsContexts.outbound(caFiles, options.certificate()));
     }
 
     /** Calls, and reads the whole answer; any status is an answer. */
-    public HttpAnswer send(HttpCall call) throws OutboundException {
+    public OutboundResponse send(HttpCall call) throws OutboundException {
         try (HttpStream answer = open(call)) {
-            return new HttpAnswer(answer.status(), answer.headers(), answer.body().readAllBytes());
+            return new OutboundResponse(
+                    answer.status(), answer.headers(), answer.body().readAllBytes());
         } catch (OutboundException e) {
             throw e;
         } catch (IOException e) {
@@ -106,7 +107,7 @@ public final class HttpCaller {
             boolean absolute = route.viaProxy() && !secure;
             connection.send(absolute ? head(call, uri.toString()) : direct, call.body());
             return new HttpStream(
-                    ClientAnswer.read(
+                    ClientResponse.read(
                             connection.input(), call.method(), call.limits().answerBytes()),
                     connection);
         } catch (IOException e) {
@@ -168,7 +169,7 @@ public final class HttpCaller {
         byte[] head =
                 RequestText.head("CONNECT", uri.getHost() + ":" + port, uri, Map.of(), Map.of());
         connection.send(head, new byte[0]);
-        int status = ClientAnswer.read(connection.input(), "CONNECT", 0).status();
+        int status = ClientResponse.read(connection.input(), "CONNECT", 0).status();
         if (status / 100 != 2) {
             throw new OutboundException(
                     Kind.UNREACHABLE,

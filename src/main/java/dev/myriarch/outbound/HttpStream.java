@@ -1,6 +1,6 @@
 package dev.myriarch.outbound;
 
-import dev.myriarch.http.ClientAnswer;
+import dev.myriarch.http.ClientResponse;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,27 +10,27 @@ import java.util.Optional;
 
 /** An answer whose body is read while it comes. Closing it ends the connection. */
 public final class HttpStream implements AutoCloseable {
-    private final ClientAnswer answer;
+    private final ClientResponse response;
     private final TimedConnection connection;
     private final InputStream body;
 
-    HttpStream(ClientAnswer answer, TimedConnection connection) {
-        this.answer = answer;
+    HttpStream(ClientResponse response, TimedConnection connection) {
+        this.response = response;
         this.connection = connection;
-        body = new Explained(answer.body(), connection);
+        body = new Explained(response.body(), connection);
     }
 
     public int status() {
-        return answer.status();
+        return response.status();
     }
 
     public Map<String, List<String>> headers() {
-        return answer.headers();
+        return response.headers();
     }
 
     /** The first value of a header. */
     public Optional<String> header(String name) {
-        return HttpAnswer.header(answer.headers(), name);
+        return OutboundResponse.header(response.headers(), name);
     }
 
     /** What fails while it is read is an {@link OutboundException}. */

@@ -1,6 +1,6 @@
 package dev.myriarch.outbound;
 
-import dev.myriarch.http.ClientAnswer;
+import dev.myriarch.http.ClientResponse;
 import dev.myriarch.outbound.OutboundException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,16 +90,16 @@ final class TimedConnection implements AutoCloseable {
             return new OutboundException(
                     Kind.TIMEOUT,
                     "%s did not send a complete response within %s"
-                            .formatted(host, Words.of(limits.time())),
+                            .formatted(host, OutboundMessages.of(limits.time())),
                     failure);
         }
         if (failure instanceof SocketTimeoutException) {
             return new OutboundException(
                     Kind.TIMEOUT,
-                    "%s sent nothing for %s".formatted(host, Words.of(limits.silence())),
+                    "%s sent nothing for %s".formatted(host, OutboundMessages.of(limits.silence())),
                     failure);
         }
-        if (ClientAnswer.isTooLarge(failure)) {
+        if (ClientResponse.isTooLarge(failure)) {
             return new OutboundException(
                     Kind.TOO_LARGE, "the response from %s is too large".formatted(host), failure);
         }

@@ -1,6 +1,6 @@
 package dev.myriarch.preview;
 
-import dev.myriarch.assignment.Rehearsal;
+import dev.myriarch.assignment.AssignmentDryRun;
 import dev.myriarch.base.Value;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
@@ -9,7 +9,7 @@ import dev.myriarch.gitops.Issue;
 import dev.myriarch.gitops.MassRemoval;
 import dev.myriarch.gitops.ObjectKind;
 import dev.myriarch.gitops.Snapshot;
-import dev.myriarch.preview.Findings.Members;
+import dev.myriarch.preview.DryRunResults.Members;
 import dev.myriarch.preview.Preview.FleetChange;
 import dev.myriarch.preview.Preview.VersionChange;
 import dev.myriarch.rollout.FleetView;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  */
 public final class Previewer {
     private final Supplier<Optional<Snapshot>> active;
-    private final Rehearsal rehearsal;
+    private final AssignmentDryRun dryRun;
     private final Rollouts rollouts;
     private final Supplier<UUID> newId;
     private final InstantSource clock;
@@ -57,35 +57,35 @@ public final class Previewer {
      */
     public Previewer(
             Supplier<Optional<Snapshot>> active,
-            Rehearsal rehearsal,
+            AssignmentDryRun dryRun,
             Rollouts rollouts,
             Supplier<UUID> newId,
             InstantSource clock) {
         this.active = active;
-        this.rehearsal = rehearsal;
+        this.dryRun = dryRun;
         this.rollouts = rollouts;
         this.newId = newId;
         this.clock = clock;
     }
 
     public Preview of(Snapshot candidate) {
-        Findings findings = new Findings(candidate);
-        rehearsal.run(candidate, findings);
+        DryRunResults results = new DryRunResults(candidate);
+        dryRun.run(candidate, results);
         List<FleetChange> fleets = new ArrayList<>();
-        findings.fleets()
+        results.fleets()
                 .forEach((name, members) ->
                         candidate
                                 .fleet(name)
                                 .flatMap(fleet -> change(candidate, fleet, members))
                                 .ifPresent(fleets::add));
         return new Preview(
-                MassRemoval.objection(active.get(), candidate, _ -> findings.moves())
+                MassRemoval.objection(active.get(), candidate, _ -> results.moves())
                         .map(Issue::message),
                 removed(candidate),
-                findings.agents(),
-                findings.losses(),
+                results.agents(),
+                results.losses(),
                 fleets,
-                findings.texts());
+                results.texts());
     }
 
     private List<String> removed(Snapshot candidate) {
@@ -157,7 +157,7 @@ public final class Previewer {
                         live,
                         surroundings,
                         new RolloutId(newId.get()),
-                        rehearsal.stopped(candidate, fleet.name(), assigned)),
+                        dryRun.stopped(candidate, fleet.name(), assigned)),
                 members.touched(),
                 rollouts.views().candidates(fleet.name(), policy, members.touched().keySet()),
                 clock.instant());

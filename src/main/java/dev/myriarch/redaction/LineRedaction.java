@@ -4,7 +4,7 @@ import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
-import dev.myriarch.redaction.ConfigPlace.NamedPair;
+import dev.myriarch.redaction.ConfigLocation.NamedPair;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -31,10 +31,10 @@ final class LineRedaction {
 
     /**
      * @param column where the key stands
-     * @param place what is below the key
+     * @param location what is below the key
      * @param block whether all lines below are one text
      */
-    private record Level(int column, ConfigPlace place, boolean block) {}
+    private record Level(int column, ConfigLocation location, boolean block) {}
 
     private final SecretRedactor redactor;
     private final Deque<Level> levels = new ArrayDeque<>();
@@ -84,13 +84,13 @@ final class LineRedaction {
             levels.pop();
         }
         if (!levels.isEmpty() && levels.peek().block()) {
-            return value(line, indent, levels.peek().place());
+            return value(line, indent, levels.peek().location());
         }
         int column = column(line);
         while (!levels.isEmpty() && levels.peek().column() >= column) {
             levels.pop();
         }
-        ConfigPlace above = above();
+        ConfigLocation above = above();
         Matcher entry = ENTRY.matcher(line);
         if (entry.find()) {
             return entry(line, above, entry, column > indent);
@@ -98,14 +98,16 @@ final class LineRedaction {
         return item(line, column, column > indent ? above.element() : above);
     }
 
-    private ConfigPlace above() {
-        return levels.isEmpty() ? ConfigPlace.root(redactor.described()) : levels.peek().place();
+    private ConfigLocation above() {
+        return levels.isEmpty()
+                ? ConfigLocation.root(redactor.described())
+                : levels.peek().location();
     }
 
-    private String item(String line, int column, ConfigPlace place) {
+    private String item(String line, int column, ConfigLocation location) {
         int secret = words.secretIn(unquote(line.substring(column).strip()));
         if (secret == CommandWords.NONE) {
-            return value(line, column, place);
+            return value(line, column, location);
         }
         int from = column + secret + (isQuote(line.charAt(column)) ? 1 : 0);
         String text = line.substring(from).stripTrailing();
@@ -118,7 +120,7 @@ final class LineRedaction {
     /**
      * @param first whether the line begins an element of a list
      */
-    private String entry(String line, ConfigPlace above, Matcher entry, boolean first) {
+    private String entry(String line, ConfigLocation above, Matcher entry, boolean first) {
         String value = entry.group(3) == null ? "" : entry.group(3).strip();
         String key = unquote(entry.group(2));
         boolean named = key.equals("name") || key.equals("key");
@@ -132,34 +134,34 @@ final class LineRedaction {
         boolean empty = value.isEmpty() || value.startsWith("#");
         boolean block = value.startsWith("|") || value.startsWith(">");
         boolean nested = empty || value.startsWith("{") || value.startsWith("[");
-        ConfigPlace place =
+        ConfigLocation location =
                 above.below(key, nested, key.equals("value") || named ? pair : Optional.empty());
         // A text may go on in the next lines.
-        levels.push(new Level(entry.start(2), place, block));
-        return empty || block ? line : value(line, entry.start(3), place);
+        levels.push(new Level(entry.start(2), location, block));
+        return empty || block ? line : value(line, entry.start(3), location);
     }
 
     /** The line with what begins at {@code from} redacted. */
-    private String value(String line, int from, ConfigPlace place) {
+    private String value(String line, int from, ConfigLocation location) {
         String text = line.substring(from).strip();
         if (!text.isEmpty() && "{['\"".indexOf(text.charAt(0)) >= 0) {
-            return line.substring(0, from) + flow(text, place);
+            return line.substring(0, from) + flow(text, location);
         }
         String secret = unquote(text);
-        return place.isSecret(secret) && !SecretNames.isHarmlessValue(secret)
+        return location.isSecret(secret) && !SecretNames.isHarmlessValue(secret)
                 ? line.substring(0, from) + quoted(redactor.marker(secret))
                 : line;
     }
 
-    private String flow(String text, ConfigPlace place) {
+    private String flow(String text, ConfigLocation location) {
         Optional<Value> tree = read++ < MAX_READ ? ConfigText.value(text) : Optional.empty();
         if (tree.isPresent()) {
             done = true;
-            Value redacted = new TreeRedaction(redactor).redact(tree.get(), place);
+            Value redacted = new TreeRedaction(redactor).redact(tree.get(), location);
             return redacted.equals(tree.get()) ? text : Json.write(redacted);
         }
         String whole = unquote(text);
-        if (place.isSecret(whole) && !SecretNames.isHarmlessValue(whole)) {
+        if (location.isSecret(whole) && !SecretNames.isHarmlessValue(whole)) {
             return quoted(redactor.marker(whole));
         }
         Matcher matcher = FLOW.matcher(text);
@@ -167,7 +169,7 @@ final class LineRedaction {
         int copied = 0;
         while (matcher.find()) {
             String value = unquote(matcher.group(2));
-            if (place.below(matcher.group(1), false, Optional.empty()).isSecret(value)
+            if (location.below(matcher.group(1), false, Optional.empty()).isSecret(value)
                     && !SecretNames.isHarmlessValue(value)) {
                 out.append(text, copied, matcher.start(2)).append(quoted(redactor.marker(value)));
                 copied = matcher.end(2);

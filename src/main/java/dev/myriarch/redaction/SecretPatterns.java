@@ -97,7 +97,7 @@ final class SecretPatterns {
         for (Form form : ADDRESSES) {
             result = replace(form, result, redactor);
         }
-        result = betweenMarkers(result, part -> CommandText.redact(part, redactor));
+        result = betweenMarkers(result, part -> CommandLineScanner.redact(part, redactor));
         result = betweenMarkers(result, part -> SecretPairs.redact(part, redactor));
         for (Form form : TOKENS) {
             result = replace(form, result, redactor);

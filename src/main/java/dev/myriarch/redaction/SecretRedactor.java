@@ -27,16 +27,16 @@ public final class SecretRedactor {
     private static final int MAX_CHARACTERS = 16 << 20;
 
     private static final SecretRedactor WITHOUT_HASHES =
-            new SecretRedactor(Optional.empty(), DescribedPlace.UNKNOWN);
+            new SecretRedactor(Optional.empty(), DescribedLocation.UNKNOWN);
 
     /** Ready to take a secret; never used itself, because a copy is cheaper than a new one. */
     private final Optional<Mac> hash;
 
-    private final DescribedPlace described;
+    private final DescribedLocation described;
     private final HarmlessTexts harmless = new HarmlessTexts();
     private final CommonSections sections = new CommonSections();
 
-    private SecretRedactor(Optional<Mac> hash, DescribedPlace described) {
+    private SecretRedactor(Optional<Mac> hash, DescribedLocation described) {
         this.hash = hash;
         this.described = described;
     }
@@ -45,7 +45,7 @@ public final class SecretRedactor {
      * @param key at least 16 bytes, the same on every replica
      * @param described what is known of the settings of collectors
      */
-    public SecretRedactor(byte[] key, DescribedPlace described) {
+    public SecretRedactor(byte[] key, DescribedLocation described) {
         this(Optional.of(hash(key)), described);
     }
 
@@ -97,7 +97,7 @@ public final class SecretRedactor {
 
     /** A collector configuration as a tree. */
     public Value redactTree(Value config) {
-        return new TreeRedaction(this).redact(config, ConfigPlace.root(described));
+        return new TreeRedaction(this).redact(config, ConfigLocation.root(described));
     }
 
     /**
@@ -124,7 +124,7 @@ public final class SecretRedactor {
                 .map(tree -> {
                     Value redacted =
                             new TreeRedaction(this)
-                                    .redact(tree, ConfigPlace.root(DescribedPlace.UNKNOWN));
+                                    .redact(tree, ConfigLocation.root(DescribedLocation.UNKNOWN));
                     return redacted.equals(tree) ? text : Json.write(redacted);
                 })
                 .orElseGet(() -> SecretPatterns.redact(text, this));
@@ -150,7 +150,7 @@ public final class SecretRedactor {
         return SecretNames.isHarmlessValue(text) ? text : marker(text);
     }
 
-    DescribedPlace described() {
+    DescribedLocation described() {
         return described;
     }
 

@@ -2,7 +2,7 @@ package dev.myriarch.redaction;
 
 import dev.myriarch.base.GoFloat;
 import dev.myriarch.base.Value;
-import dev.myriarch.redaction.ConfigPlace.NamedPair;
+import dev.myriarch.redaction.ConfigLocation.NamedPair;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,18 +32,18 @@ final class TreeRedaction {
     }
 
     /** The same tree without secrets. */
-    Value redact(Value value, ConfigPlace place) {
+    Value redact(Value value, ConfigLocation location) {
         return switch (value) {
-            case Value.Mapping(Map<String, Value> entries) -> mapping(entries, place);
-            case Value.Sequence(List<Value> elements) -> list(elements, place, "");
-            case Value.Text(String text) -> Value.of(text(text, place));
-            case Value.Int(var number) -> number(value, number.toString(), place);
-            case Value.Decimal(double number) -> number(value, GoFloat.shortest(number), place);
+            case Value.Mapping(Map<String, Value> entries) -> mapping(entries, location);
+            case Value.Sequence(List<Value> elements) -> list(elements, location, "");
+            case Value.Text(String text) -> Value.of(text(text, location));
+            case Value.Int(var number) -> number(value, number.toString(), location);
+            case Value.Decimal(double number) -> number(value, GoFloat.shortest(number), location);
             case Value.Bool _, Value.Null _ -> value;
         };
     }
 
-    private Value mapping(Map<String, Value> entries, ConfigPlace place) {
+    private Value mapping(Map<String, Value> entries, ConfigLocation location) {
         Optional<NamedPair> pair =
                 NamedPair.of(
                         entries.keySet(),
@@ -51,7 +51,7 @@ final class TreeRedaction {
         Map<String, Value> redacted = new LinkedHashMap<>();
         entries.forEach((key, entry) -> {
             boolean nested = entry instanceof Value.Mapping || entry instanceof Value.Sequence;
-            ConfigPlace below = place.below(key, nested, pair);
+            ConfigLocation below = location.below(key, nested, pair);
             redacted.put(
                     isSpent(key) ? SecretRedactor.HIDDEN : redactor.redactMessage(key),
                     entry instanceof Value.Sequence(List<Value> elements)
@@ -73,8 +73,8 @@ final class TreeRedaction {
     /**
      * @param program gets the elements as its arguments, if the list is one of arguments
      */
-    private Value list(List<Value> elements, ConfigPlace place, String program) {
-        ConfigPlace element = place.element();
+    private Value list(List<Value> elements, ConfigLocation location, String program) {
+        ConfigLocation element = location.element();
         CommandWords words = new CommandWords(program);
         List<Value> redacted = new ArrayList<>(elements.size());
         for (Value each : elements) {
@@ -93,15 +93,15 @@ final class TreeRedaction {
         return value instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty();
     }
 
-    private String text(String text, ConfigPlace place) {
+    private String text(String text, ConfigLocation location) {
         if (isSpent(text)) {
             return SecretRedactor.HIDDEN;
         }
-        return place.isSecret(text) ? redactor.redactValue(text) : redactor.redactMessage(text);
+        return location.isSecret(text) ? redactor.redactValue(text) : redactor.redactMessage(text);
     }
 
-    private Value number(Value value, String text, ConfigPlace place) {
-        return place.isSecret(text) ? Value.of(redactor.marker(text)) : value;
+    private Value number(Value value, String text, ConfigLocation location) {
+        return location.isSecret(text) ? Value.of(redactor.marker(text)) : value;
     }
 
     private boolean isSpent(String text) {

@@ -18,7 +18,7 @@ final class Changelogs {
     /** Very old entries are moved to other files; no look asks for more of them than this. */
     private static final int MOST_FILES = 20;
 
-    private static final String SUPERVISOR_COMPONENT = "cmd/" + Published.SUPERVISOR;
+    private static final String SUPERVISOR_COMPONENT = "cmd/" + PublishedRelease.SUPERVISOR;
 
     private final ReleaseSource source;
     private final SemanticVersion newest;
@@ -50,7 +50,7 @@ final class Changelogs {
                     List.of(),
                     Optional.of("changelogs name the changes when " + version + " is out"));
         }
-        if (distribution.equals(Published.SUPERVISOR)) {
+        if (distribution.equals(PublishedRelease.SUPERVISOR)) {
             Found contrib = in(Repository.CONTRIB, version);
             return new Found(
                     contrib.changes().stream()

@@ -51,7 +51,7 @@ final class ReleaseImport {
         }
     }
 
-    boolean isKnown(Published release) {
+    boolean isKnown(PublishedRelease release) {
         return known.values().stream().anyMatch(all -> all.containsKey(release.tag().version()));
     }
 
@@ -72,11 +72,12 @@ final class ReleaseImport {
     /**
      * @param found that are to be stored
      */
-    void store(List<Published> found) {
-        List<Published> newestFirst =
+    void store(List<PublishedRelease> found) {
+        List<PublishedRelease> newestFirst =
                 found.stream()
                         .sorted(
-                                Comparator.comparing((Published each) -> each.tag().version())
+                                Comparator.comparing(
+                                                (PublishedRelease each) -> each.tag().version())
                                         .reversed())
                         .toList();
         Changelogs changelogs = new Changelogs(source, newest(found));
@@ -86,7 +87,7 @@ final class ReleaseImport {
             Instant newest = newestPublication(versions.getValue().values());
             // The first import announces only the newest release, not a hundred.
             boolean awaitsNewest = isFirst;
-            for (Published release : newestFirst) {
+            for (PublishedRelease release : newestFirst) {
                 if (release.tag().isOf(distribution)) {
                     // Other settings, or a page that failed the last time, bring old ones.
                     boolean isHistory =
@@ -113,7 +114,7 @@ final class ReleaseImport {
                 .orElse(Instant.MAX);
     }
 
-    private SemanticVersion newest(List<Published> found) {
+    private SemanticVersion newest(List<PublishedRelease> found) {
         return Stream.concat(
                         found.stream().map(each -> each.tag().version()),
                         all().map(Release::version))
@@ -122,7 +123,7 @@ final class ReleaseImport {
                 .orElse(new SemanticVersion(0, 0, 0, "", ""));
     }
 
-    private Release describe(String distribution, Published release, Changelogs changelogs) {
+    private Release describe(String distribution, PublishedRelease release, Changelogs changelogs) {
         SemanticVersion version = release.tag().version();
         Optional<Release> before = before(distribution, version);
         Changelogs.Found changes =
@@ -172,7 +173,7 @@ final class ReleaseImport {
         // Both or none: nobody would find out later that it was never said.
         transactions.run(stores -> {
             if (isNews) {
-                stores.news().add(release, now);
+                stores.announcer().add(release, now);
             }
             return stores.releases().put(release, now);
         });

@@ -53,7 +53,7 @@ public interface ReleaseSource {
          * @param hasMore whether there is a next page, with older ones
          */
         record Listed(
-                List<Published> releases,
+                List<PublishedRelease> releases,
                 boolean hasMore,
                 Optional<String> etag,
                 Optional<RateLimit> rateLimit)

@@ -45,12 +45,12 @@ public final class ReleaseTracker {
             distributions = List.copyOf(distributions);
         }
 
-        private boolean takes(Published release) {
+        private boolean takes(PublishedRelease release) {
             boolean isPrerelease = release.prerelease() || release.tag().version().isPrerelease();
             return (includePrereleases || !isPrerelease) && !isTooOld(release);
         }
 
-        private boolean isTooOld(Published release) {
+        private boolean isTooOld(PublishedRelease release) {
             return minVersion
                     .filter(least -> release.tag().version().compareTo(least) < 0)
                     .isPresent();
@@ -68,7 +68,7 @@ public final class ReleaseTracker {
     }
 
     /** What a new release is written to, all or nothing. */
-    public record Writing(ReleaseStore releases, ReleaseNews news) {}
+    public record Writing(ReleaseStore releases, ReleaseAnnouncer announcer) {}
 
     /** What came of a look. */
     public enum Outcome {
@@ -123,7 +123,7 @@ public final class ReleaseTracker {
                         transactions,
                         clock.instant(),
                         news);
-        List<Published> found = new ArrayList<>();
+        List<PublishedRelease> found = new ArrayList<>();
         Optional<Page.Failed> failure =
                 first instanceof Page.Listed listed
                         ? collect(listed, found, isFirst ? rules::isTooOld : stored::isKnown)
@@ -152,7 +152,7 @@ public final class ReleaseTracker {
      * @return why a page could not be read
      */
     private Optional<Page.Failed> collect(
-            Page.Listed first, List<Published> found, Predicate<Published> isEnd) {
+            Page.Listed first, List<PublishedRelease> found, Predicate<PublishedRelease> isEnd) {
         Page.Listed last = first;
         found.addAll(first.releases());
         long characters = characters(first);

@@ -44,10 +44,10 @@ public final class Housekeeping {
     @FunctionalInterface
     public interface Observer {
         /** A batch removed so many rows. */
-        void removed(Kept kept, int rows);
+        void removed(RetainedData data, int rows);
 
         /** The rest of the data has to wait for the next run. */
-        default void failed(Kept kept) {}
+        default void failed(RetainedData data) {}
     }
 
     public Housekeeping(
@@ -73,11 +73,11 @@ public final class Housekeeping {
      */
     public void run() throws InterruptedException {
         Optional<RuntimeException> failure = Optional.empty();
-        for (Kept kept : Kept.values()) {
+        for (RetainedData data : RetainedData.values()) {
             try {
-                remove(kept);
+                remove(data);
             } catch (RuntimeException e) {
-                observer.failed(kept);
+                observer.failed(data);
                 failure.ifPresent(first -> first.addSuppressed(e));
                 failure = Optional.of(failure.orElse(e));
             }
@@ -88,24 +88,24 @@ public final class Housekeeping {
     }
 
     /** Removes one kind of data, where it is due. */
-    public void remove(Kept kept) throws InterruptedException {
-        Optional<Duration> period = periods.of(kept);
+    public void remove(RetainedData data) throws InterruptedException {
+        Optional<Duration> period = periods.of(data);
         if (period.isEmpty()) {
             return;
         }
         Instant now = clock.instant();
         Instant before = now.minus(period.get());
-        switch (kept) {
+        switch (data) {
             case OFFLINE_AGENTS -> repeat(() -> removeAgents(before));
             case RENDERED_CONFIGS, EFFECTIVE_CONFIGS, COMPONENT_SETS -> {
                 Instant notedBefore = now.minus(least(period.get().dividedBy(2), NOTE_USE_EVERY));
-                repeat(() -> store.noteUse(kept, notedBefore, now, bounds.batch()));
-                repeat(() -> removeRows(kept, before, bounds.batch()));
+                repeat(() -> store.noteUse(data, notedBefore, now, bounds.batch()));
+                repeat(() -> removeRows(data, before, bounds.batch()));
             }
             // Each takes its targets along, which can be a whole fleet.
-            case FINISHED_ROLLOUTS -> repeat(1, () -> removeRows(kept, before, 1));
+            case FINISHED_ROLLOUTS -> repeat(1, () -> removeRows(data, before, 1));
             case AGENT_EVENTS, AUDIT_EVENTS, GITOPS_SYNCS, EXPIRED_KEYS ->
-                    repeat(() -> removeRows(kept, before, bounds.batch()));
+                    repeat(() -> removeRows(data, before, bounds.batch()));
         }
     }
 
@@ -124,15 +124,15 @@ public final class Housekeeping {
         }
     }
 
-    private int removeRows(Kept kept, Instant before, int rows) {
-        int count = store.delete(kept, before, rows);
-        observer.removed(kept, count);
+    private int removeRows(RetainedData data, Instant before, int rows) {
+        int count = store.delete(data, before, rows);
+        observer.removed(data, count);
         return count;
     }
 
     private int removeAgents(Instant before) {
         List<AgentId> gone = store.deleteOfflineAgents(before, bounds.batch());
-        observer.removed(Kept.OFFLINE_AGENTS, gone.size());
+        observer.removed(RetainedData.OFFLINE_AGENTS, gone.size());
         if (!gone.isEmpty()) {
             bus.publish(new BusEvent.AgentRemoved(gone));
         }

@@ -17,8 +17,8 @@ public record RetentionPeriods(
         Duration unreferencedConfig,
         Duration gitopsSyncHistory) {
     /** Empty where the data is kept for ever. */
-    Optional<Duration> of(Kept kept) {
-        return switch (kept) {
+    Optional<Duration> of(RetainedData data) {
+        return switch (data) {
             case AGENT_EVENTS -> ended(agentEvents);
             case AUDIT_EVENTS -> ended(audit);
             case FINISHED_ROLLOUTS -> ended(finishedRollouts);

@@ -9,11 +9,11 @@ public interface RetentionStore {
     /**
      * Removes what is older than {@code before}, in one transaction.
      *
-     * @param kept anything but agents, which others have to hear of
+     * @param data anything but agents, which others have to hear of
      * @param limit rows at most
      * @return rows that were removed; fewer than {@code limit} when nothing is left
      */
-    int delete(Kept kept, Instant before, int limit);
+    int delete(RetainedData data, Instant before, int limit);
 
     /** Removes agents that are offline since {@code before}, and tells which. */
     List<AgentId> deleteOfflineAgents(Instant before, int limit);
@@ -22,9 +22,9 @@ public interface RetentionStore {
      * Notes for content that something refers to that it was in use at {@code now}, so that its
      * period begins when the last reference is gone.
      *
-     * @param kept content that is referred to
+     * @param data content that is referred to
      * @param notedBefore rows that were noted later are left alone
      * @return rows that were noted; fewer than {@code limit} when nothing is left
      */
-    int noteUse(Kept kept, Instant notedBefore, Instant now, int limit);
+    int noteUse(RetainedData data, Instant notedBefore, Instant now, int limit);
 }

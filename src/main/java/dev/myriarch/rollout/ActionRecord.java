@@ -44,7 +44,7 @@ final class ActionRecord {
                         wave.checks().stream()
                                 .filter(check -> check.name().equals(state.name()))
                                 .<Value>map(check ->
-                                        CheckWords.details(
+                                        CheckTexts.details(
                                                 view.rollout(), check, state.overridden())))
                 .toList();
     }

@@ -41,7 +41,7 @@ public final class ActionRules {
         return refusal(view, action)
                 .or(() ->
                         action == OperatorAction.APPROVE
-                                ? FourEyes.refusal(view, person)
+                                ? SeparateApproverRule.refusal(view, person)
                                 : Optional.empty());
     }
 
@@ -98,7 +98,7 @@ public final class ActionRules {
         if (view.policy().gates().freezes().isEmpty()) {
             return Optional.of("the rollout's policy has no freezes");
         }
-        return view.rollout().annotations().entries().containsKey(Context.FREEZE_OVERRIDE)
+        return view.rollout().annotations().entries().containsKey(DecisionContext.FREEZE_OVERRIDE)
                 ? Optional.of("the freezes are already overridden")
                 : Optional.empty();
     }

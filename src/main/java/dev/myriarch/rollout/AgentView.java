@@ -1,9 +1,7 @@
 package dev.myriarch.rollout;
 
 import dev.myriarch.agent.ConfigProof;
-import dev.myriarch.agent.Connection;
 import dev.myriarch.agent.Reported;
-import dev.myriarch.agent.ShortCause;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.domain.DisconnectCause;
@@ -142,7 +140,7 @@ public record AgentView(
      * @param fault its last unhealthy report that was not about a start or a stop
      * @param rejection the error of {@link Wanted#failed}, also after the supervisor's own
      *     rollback; may be empty
-     * @param longGapEndedAt when it last reconnected after more than {@link Connection#SHORT_GAP}
+     * @param longGapEndedAt when it last reconnected after more than {@code Connection.SHORT_GAP}
      * @param processChangedAt when it last reconnected with another collector process
      */
     public record History(
@@ -155,7 +153,7 @@ public record AgentView(
     }
 
     /**
-     * @param cause as {@link ShortCause} gives it, may be empty
+     * @param cause as {@code ShortCause} gives it, may be empty
      * @param at when the server stored the report
      */
     public record Fault(String cause, Instant at) {

@@ -22,16 +22,16 @@ final class ApplyRules {
 
     private ApplyRules() {}
 
-    static Verdict judge(Context context, RolloutTarget target, AgentView agent) {
+    static Verdict judge(DecisionContext context, RolloutTarget target, AgentView agent) {
         Instant since = target.state().startedAt().orElse(context.now());
         String to = target.refs().to();
-        Optional<String> refusal = Facts.refusal(context.kind(), agent, to, since);
+        Optional<String> refusal = TargetRefMatcher.refusal(context.kind(), agent, to, since);
         if (refusal.isPresent()) {
             return refused(context, target, refusal.get());
         }
-        if (Facts.has(context.kind(), agent, to)) {
+        if (TargetRefMatcher.has(context.kind(), agent, to)) {
             Observations seen =
-                    Facts.isHealthy(agent)
+                    TargetRefMatcher.isHealthy(agent)
                             ? target.observations().healthy()
                             : target.observations().unwell(false);
             Instant at = toldAt(context, agent, since);
@@ -48,7 +48,7 @@ final class ApplyRules {
      * When the agent said that it has it. What it tells of its health from then on counts, also
      * when that is before anybody looks.
      */
-    private static Instant toldAt(Context context, AgentView agent, Instant since) {
+    private static Instant toldAt(DecisionContext context, AgentView agent, Instant since) {
         return context.kind() == RolloutKind.VERSION
                 ? context.now()
                 : agent.running()
@@ -62,7 +62,7 @@ final class ApplyRules {
      * A gap of the connection must not use up the time of the agent: it may be offered the change
      * only when it is back. Neither must a time in which nothing was sent to any agent.
      */
-    static Instant deadline(Context context, AgentView agent, Instant offered) {
+    static Instant deadline(DecisionContext context, AgentView agent, Instant offered) {
         Duration timeout = context.policy().timing().applyTimeout();
         Instant since = latest(offered, context.surroundings().changesSince());
         Instant until = since.plus(timeout);
@@ -77,7 +77,7 @@ final class ApplyRules {
         return until.isBefore(end) ? until : end;
     }
 
-    static Hold hold(Context context, AgentView agent, Instant since, Instant until) {
+    static Hold hold(DecisionContext context, AgentView agent, Instant since, Instant until) {
         if (agent.link().online()) {
             return new Hold(Code.APPLYING, since, until);
         }
@@ -87,7 +87,7 @@ final class ApplyRules {
         return new Hold(mayReturn ? Code.RECONNECT : Code.OFFLINE, agent.link().since(), until);
     }
 
-    static Becomes refused(Context context, RolloutTarget target, String error) {
+    static Becomes refused(DecisionContext context, RolloutTarget target, String error) {
         String text =
                 switch (context.kind()) {
                     case CONFIG -> "the agent rejected the configuration";
@@ -96,7 +96,7 @@ final class ApplyRules {
         return failed(context, target, refusal(context), withError(text, error));
     }
 
-    static TargetReason refusal(Context context) {
+    static TargetReason refusal(DecisionContext context) {
         return switch (context.kind()) {
             case CONFIG -> TargetReason.CONFIG_FAILED;
             case VERSION -> TargetReason.INSTALL_FAILED;
@@ -105,7 +105,7 @@ final class ApplyRules {
 
     /** A failure of the change, unless the agent was unhealthy already when it was offered it. */
     static Becomes failed(
-            Context context, RolloutTarget target, TargetReason reason, String message) {
+            DecisionContext context, RolloutTarget target, TargetReason reason, String message) {
         RolloutTarget.State end =
                 isExcused(target.observations().before(), reason)
                         ? target.state()
@@ -152,7 +152,7 @@ final class ApplyRules {
         return shown.isBlank() ? text : text + ": " + shown;
     }
 
-    private static String tooLate(Context context, AgentView agent, String to) {
+    private static String tooLate(DecisionContext context, AgentView agent, String to) {
         String timeout = GoDuration.format(context.policy().timing().applyTimeout());
         String text =
                 switch (context.kind()) {
@@ -175,7 +175,7 @@ final class ApplyRules {
                         .flatMap(UpdaterView::collector)
                         .map(UpdaterView.Installation::state)
                         .filter(state -> state.status() == PackageReport.Status.INSTALLED)
-                        .filter(state -> Facts.isSameVersion(state.version(), version))
+                        .filter(state -> TargetRefMatcher.isSameVersion(state.version(), version))
                         .isPresent();
         if (!isInstalled || !agent.link().online()) {
             return "";

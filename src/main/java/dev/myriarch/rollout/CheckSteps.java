@@ -17,7 +17,7 @@ final class CheckSteps {
     private CheckSteps() {}
 
     /** Before the first agent of a wave is changed. */
-    static void prepare(Draft draft) {
+    static void prepare(RolloutDraft draft) {
         if (!declared(draft).isEmpty()) {
             draft.change(new RolloutChange.NoteBefore(draft.currentWave()));
         }
@@ -27,7 +27,7 @@ final class CheckSteps {
      * Whether nothing stands between the current wave, whose agents are through, and its end. Asks
      * the checks that are due.
      */
-    static boolean letPass(Draft draft) {
+    static boolean letPass(RolloutDraft draft) {
         WaveDraft wave = draft.wave();
         if (declared(draft).isEmpty() || !wave.isTried()) {
             return true;
@@ -62,11 +62,11 @@ final class CheckSteps {
         return due.plus(PATIENCE.multipliedBy(rounds));
     }
 
-    private static List<WaveCheck> declared(Draft draft) {
+    private static List<WaveCheck> declared(RolloutDraft draft) {
         return declared(draft.context().policy(), draft.currentWave());
     }
 
-    private static WaveCheck declared(Draft draft, String name) {
+    private static WaveCheck declared(RolloutDraft draft, String name) {
         return declared(draft).stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
@@ -79,7 +79,7 @@ final class CheckSteps {
 
     /** An answer that nobody waits for any more changes nothing: somebody else has asked too. */
     static Decision decide(RolloutView view, CheckAnswered answer, Instant now) {
-        Draft draft = new Draft(view, now);
+        RolloutDraft draft = new RolloutDraft(view, now);
         Optional<CheckState> asked = awaited(draft, answer);
         if (asked.isEmpty()) {
             return Decision.nothing(view.rollout().state().wakeAt(), "");
@@ -91,12 +91,12 @@ final class CheckSteps {
         switch (next.standing()) {
             case CHECKING, OVERRIDDEN -> {}
             case PASSED ->
-                    event(draft, check, next, CheckWords.PASSED, "info", CheckWords.passed(next));
+                    event(draft, check, next, CheckTexts.PASSED, "info", CheckTexts.passed(next));
             case FAILED -> {
-                String text = CheckWords.failed(draft.wave().name(), next);
-                event(draft, check, next, CheckWords.FAILED, "error", text);
+                String text = CheckTexts.failed(draft.wave().name(), next);
+                event(draft, check, next, CheckTexts.FAILED, "error", text);
                 draft.set(draft.currentWave(), WaveStatus.FAILED);
-                ForwardRound.stop(draft, text);
+                ForwardPass.stop(draft, text);
             }
         }
         boolean isThrough = draft.wave().checks().stream().noneMatch(CheckState::isOpen);
@@ -104,7 +104,7 @@ final class CheckSteps {
         return draft.decision();
     }
 
-    private static Optional<CheckState> awaited(Draft draft, CheckAnswered answer) {
+    private static Optional<CheckState> awaited(RolloutDraft draft, CheckAnswered answer) {
         boolean isAtChecks =
                 draft.status() == RolloutStatus.RUNNING
                         && !draft.context().surroundings().readOnly()
@@ -120,7 +120,7 @@ final class CheckSteps {
                 .findFirst();
     }
 
-    private static void replace(Draft draft, CheckState next) {
+    private static void replace(RolloutDraft draft, CheckState next) {
         draft.setChecks(
                 draft.wave().checks().stream()
                         .map(each -> each.name().equals(next.name()) ? next : each)
@@ -128,7 +128,7 @@ final class CheckSteps {
     }
 
     private static void event(
-            Draft draft,
+            RolloutDraft draft,
             WaveCheck check,
             CheckState state,
             String type,
@@ -140,7 +140,7 @@ final class CheckSteps {
                 Optional.of(draft.currentWave()),
                 Optional.empty(),
                 text,
-                CheckWords.details(draft.context().rollout(), check, state));
+                CheckTexts.details(draft.context().rollout(), check, state));
     }
 
     /** Checks of the current wave that a rollout cannot pass without a person. */
@@ -162,7 +162,7 @@ final class CheckSteps {
      *
      * @param reason may be empty
      */
-    static void override(Draft draft, String reason) {
+    static void override(RolloutDraft draft, String reason) {
         for (CheckState state : stuck(draft.context().rollout(), draft.context().policy())) {
             CheckState next = state.overridden();
             replace(draft, next);
@@ -173,14 +173,14 @@ final class CheckSteps {
                                     draft,
                                     check,
                                     next,
-                                    CheckWords.OVERRIDDEN,
+                                    CheckTexts.OVERRIDDEN,
                                     "warning",
-                                    CheckWords.overridden(next, reason)));
+                                    CheckTexts.overridden(next, reason)));
         }
     }
 
     /** The current wave gets another attempt, and its checks are asked from the beginning. */
-    static void reset(Draft draft) {
+    static void reset(RolloutDraft draft) {
         if (!draft.wave().checks().isEmpty()) {
             draft.setChecks(List.of());
         }

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 /** Why a decision about a rollout is due. */
 public sealed interface EngineEvent {
     /** Time has passed, or an agent has reported something. */
-    record Tick(Unseen unloaded) implements EngineEvent {
+    record Tick(UnloadedTargetSummary unloaded) implements EngineEvent {
         /** On a view with all the targets that a tick needs. */
         public Tick() {
-            this(Unseen.NONE);
+            this(UnloadedTargetSummary.NONE);
         }
     }
 

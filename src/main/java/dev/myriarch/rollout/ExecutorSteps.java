@@ -18,7 +18,7 @@ final class ExecutorSteps {
     private ExecutorSteps() {}
 
     static Decision decide(RolloutView view, ExecutorAnswered answered, Instant now) {
-        Draft draft = new Draft(view, now);
+        RolloutDraft draft = new RolloutDraft(view, now);
         boolean isBack = draft.status() == RolloutStatus.ROLLING_BACK;
         Map<Update, String> unwanted = new HashMap<>();
         Set<String> requests = new TreeSet<>();
@@ -38,7 +38,8 @@ final class ExecutorSteps {
                 // Somebody has taken over the same answer before, perhaps another leader.
                 unwanted.keySet().removeAll(underWay(target).keySet());
             }
-            if (answer != null && (isBack ? ReturnRules.isDue(target) : Starts.isWaiting(target))) {
+            if (answer != null
+                    && (isBack ? RollbackRules.isDue(target) : TargetStarter.isWaiting(target))) {
                 unwanted.remove(next);
                 RolloutTarget after =
                         isBack
@@ -70,19 +71,19 @@ final class ExecutorSteps {
 
     /** Those updates that the rollout would ask for now, and that it asks for them. */
     static Decision ask(RolloutView view, EngineEvent.ExecutorNeeded needed, Instant now) {
-        Draft draft = new Draft(view, now);
+        RolloutDraft draft = new RolloutDraft(view, now);
         view.rollout().state().wakeAt().ifPresent(draft::wake);
         List<Update> due = new ArrayList<>();
         if (mayAsk(draft)) {
             boolean isBack = draft.status() == RolloutStatus.ROLLING_BACK;
             int running = draft.waves().stream().mapToInt(WaveDraft::running).sum();
-            Slots slots = Slots.of(view, running, draft::statusOf);
+            ConcurrencySlots slots = ConcurrencySlots.of(view, running, draft::statusOf);
             Set<Update> wanted = Set.copyOf(needed.updates());
             for (TargetView each : view.targets()) {
                 RolloutTarget target = each.target();
                 Update update = next(target, isBack);
                 if (wanted.contains(update)
-                        && (isBack ? ReturnRules.isDue(target) : mayStart(draft, slots, each))) {
+                        && (isBack ? RollbackRules.isDue(target) : mayStart(draft, slots, each))) {
                     due.add(update);
                     if (!target.hasSlot()) {
                         Observations seen =
@@ -102,10 +103,10 @@ final class ExecutorSteps {
     }
 
     /** Takes back what was asked for and did not begin yet, as far as that is known. */
-    static void cancelAsked(Draft draft) {
+    static void cancelAsked(RolloutDraft draft) {
         Map<Update, String> asked = new HashMap<>();
         for (TargetView each : draft.context().targets()) {
-            if (Starts.isWaiting(each.target()) && each.target().hasSlot()) {
+            if (TargetStarter.isWaiting(each.target()) && each.target().hasSlot()) {
                 asked.put(last(each.target()), "");
             }
         }
@@ -114,17 +115,17 @@ final class ExecutorSteps {
         }
     }
 
-    private static boolean mayAsk(Draft draft) {
+    private static boolean mayAsk(RolloutDraft draft) {
         boolean mayGoOn =
                 draft.status() == RolloutStatus.ROLLING_BACK
                         || (draft.status() == RolloutStatus.RUNNING
-                                && ForwardRound.failedWave(draft).isEmpty());
+                                && ForwardPass.failedWave(draft).isEmpty());
         return mayGoOn && !draft.context().surroundings().readOnly();
     }
 
     /** Takes a slot for it. */
-    private static boolean mayStart(Draft draft, Slots slots, TargetView view) {
-        if (!Starts.isReady(draft, view)) {
+    private static boolean mayStart(RolloutDraft draft, ConcurrencySlots slots, TargetView view) {
+        if (!TargetStarter.isReady(draft, view)) {
             return false;
         }
         String site = view.agent().orElseThrow().place().site();
@@ -181,14 +182,14 @@ final class ExecutorSteps {
                 && target.state().status() != TargetStatus.CANCELLED;
     }
 
-    private static Observations.Before condition(Context context, TargetView view) {
+    private static Observations.Before condition(DecisionContext context, TargetView view) {
         return view.agent()
-                .map(agent -> Facts.condition(context, agent))
+                .map(agent -> TargetRefMatcher.condition(context, agent))
                 .orElse(Observations.Before.WELL);
     }
 
     private static RolloutTarget started(
-            Context context, TargetView view, Answer answer, Instant calledAt) {
+            DecisionContext context, TargetView view, Answer answer, Instant calledAt) {
         RolloutTarget target = view.target();
         State state = target.state();
         // The update may have stopped or harmed the collector before the executor answered.
@@ -219,7 +220,7 @@ final class ExecutorSteps {
     }
 
     private static RolloutTarget sentBack(
-            Context context, RolloutTarget target, Answer answer, Instant calledAt) {
+            DecisionContext context, RolloutTarget target, Answer answer, Instant calledAt) {
         return switch (answer) {
             case Answer.Merging(String reason, Instant again) ->
                     target.with(
@@ -240,7 +241,7 @@ final class ExecutorSteps {
                     target.with(target.state(), backedOff(context, target, later));
             case Answer.Failed(String message) ->
                     target.with(
-                            ReturnRules.failed(
+                            RollbackRules.failed(
                                             context,
                                             target,
                                             TargetReason.EXECUTOR.text(),
@@ -251,7 +252,7 @@ final class ExecutorSteps {
     }
 
     private static Observations backedOff(
-            Context context, RolloutTarget target, Answer.Later later) {
+            DecisionContext context, RolloutTarget target, Answer.Later later) {
         Instant since = deferredSince(context, target);
         Instant until = Deferral.backOff(since, context.now());
         return target.observations()
@@ -259,7 +260,7 @@ final class ExecutorSteps {
                 .deferred(new Deferral(later.code(), later.reason(), since, until));
     }
 
-    private static Instant deferredSince(Context context, RolloutTarget target) {
+    private static Instant deferredSince(DecisionContext context, RolloutTarget target) {
         return target.observations().deferral().map(Deferral::since).orElse(context.now());
     }
 
@@ -268,7 +269,7 @@ final class ExecutorSteps {
     }
 
     /** Every target of the call failed, and the wave has none that got further. */
-    private static boolean isHopeless(Draft draft, ExecutorAnswered answered) {
+    private static boolean isHopeless(RolloutDraft draft, ExecutorAnswered answered) {
         WaveDraft wave = draft.wave();
         return !answered.answers().isEmpty()
                 && answered.answers().values().stream().allMatch(Answer.Failed.class::isInstance)

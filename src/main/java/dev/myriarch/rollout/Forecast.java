@@ -28,7 +28,7 @@ public final class Forecast {
         this.rollout = view.rollout();
         this.policy = view.policy();
         this.targets = view.targets();
-        this.freezes = Context.freezes(rollout, policy);
+        this.freezes = DecisionContext.freezes(rollout, policy);
     }
 
     /** Whether {@link #of} needs to know in which time zones the agents are. */

@@ -26,7 +26,7 @@ final class GapRules {
      * @param since when the health wait began
      */
     static Optional<Verdict> judge(
-            Context context, RolloutTarget target, AgentView agent, Instant since) {
+            DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
         if (agent.link().online()) {
             return newProcess(context, target, agent, since)
                     .or(() -> longGap(context, target, agent, since));
@@ -48,7 +48,7 @@ final class GapRules {
 
     /** Counts like a restart that the agent reports while it is connected. */
     private static Optional<Verdict> newProcess(
-            Context context, RolloutTarget target, AgentView agent, Instant since) {
+            DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
         Observations seen = target.observations().unwell(target.observations().wasHealthy());
         return agent.history()
                 .processChangedAt()
@@ -65,14 +65,15 @@ final class GapRules {
      * waiting.
      */
     private static Optional<Verdict> longGap(
-            Context context, RolloutTarget target, AgentView agent, Instant since) {
+            DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
         return agent.history()
                 .longGapEndedAt()
                 .filter(at -> at.isAfter(since) && mayBeginAgain(context, target, at))
                 .map(at -> new Becomes(target.state().verifying(at), target.observations()));
     }
 
-    private static boolean mayBeginAgain(Context context, RolloutTarget target, Instant at) {
+    private static boolean mayBeginAgain(
+            DecisionContext context, RolloutTarget target, Instant at) {
         Timing timing = context.policy().timing();
         Duration limit = timing.applyTimeout().plus(timing.healthWait()).multipliedBy(MAX_WAITS);
         return at.isBefore(target.state().startedAt().orElse(context.now()).plus(limit));

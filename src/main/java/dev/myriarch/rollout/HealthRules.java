@@ -18,10 +18,10 @@ final class HealthRules {
 
     private HealthRules() {}
 
-    static Verdict judge(Context context, RolloutTarget target, AgentView agent) {
+    static Verdict judge(DecisionContext context, RolloutTarget target, AgentView agent) {
         Instant since = target.state().verifiedAt().orElse(context.now());
         String to = target.refs().to();
-        Optional<String> refusal = Facts.refusal(context.kind(), agent, to, since);
+        Optional<String> refusal = TargetRefMatcher.refusal(context.kind(), agent, to, since);
         if (refusal.isPresent()) {
             return ApplyRules.refused(context, target, refusal.get());
         }
@@ -35,7 +35,8 @@ final class HealthRules {
         if (gap.isPresent()) {
             return gap.get();
         }
-        if (context.kind() == RolloutKind.VERSION && !Facts.has(context.kind(), agent, to)) {
+        if (context.kind() == RolloutKind.VERSION
+                && !TargetRefMatcher.has(context.kind(), agent, to)) {
             return lostIt(context, target, agent);
         }
         return agent.running()
@@ -46,8 +47,8 @@ final class HealthRules {
     }
 
     private static Verdict unwell(
-            Context context, RolloutTarget target, AgentView.Health health, Instant since) {
-        boolean isStart = Facts.isStarting(health);
+            DecisionContext context, RolloutTarget target, AgentView.Health health, Instant since) {
+        boolean isStart = TargetRefMatcher.isStarting(health);
         if (!isStart && !health.at().isBefore(since)) {
             return unhealthy(context, target, words(health));
         }
@@ -73,7 +74,7 @@ final class HealthRules {
         return seen.relapses() > ALLOWED_RELAPSES;
     }
 
-    static Becomes crashLoop(Context context, RolloutTarget target) {
+    static Becomes crashLoop(DecisionContext context, RolloutTarget target) {
         return failed(
                 context,
                 target,
@@ -81,7 +82,7 @@ final class HealthRules {
                 "crash loop: the collector keeps restarting");
     }
 
-    private static Becomes unhealthy(Context context, RolloutTarget target, String error) {
+    private static Becomes unhealthy(DecisionContext context, RolloutTarget target, String error) {
         return failed(
                 context,
                 target,
@@ -93,7 +94,7 @@ final class HealthRules {
     private static String error(AgentView agent, AgentView.Fault fault) {
         return agent.running()
                 .health()
-                .filter(health -> !health.healthy() && !Facts.isStarting(health))
+                .filter(health -> !health.healthy() && !TargetRefMatcher.isStarting(health))
                 .map(HealthRules::words)
                 .orElse(fault.cause());
     }
@@ -103,7 +104,7 @@ final class HealthRules {
     }
 
     private static Verdict healthy(
-            Context context, RolloutTarget target, AgentView agent, Instant since) {
+            DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
         Observations before = target.observations();
         if (before.isUnwell()) {
             // It has to stay healthy for the whole time, not only to be so at the end of it.
@@ -126,10 +127,10 @@ final class HealthRules {
     }
 
     private static Verdict atTheEnd(
-            Context context, RolloutTarget target, AgentView agent, Instant since) {
-        if (!Facts.has(context.kind(), agent, target.refs().to())) {
+            DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
+        if (!TargetRefMatcher.has(context.kind(), agent, target.refs().to())) {
             Instant until = since.plus(context.policy().timing().applyTimeout());
-            return Facts.isApplying(agent) && context.now().isBefore(until)
+            return TargetRefMatcher.isApplying(agent) && context.now().isBefore(until)
                     ? new Hold(Code.APPLYING, since, until)
                     : lostIt(context, target, agent);
         }
@@ -145,7 +146,7 @@ final class HealthRules {
                 target.observations());
     }
 
-    private static Becomes lostIt(Context context, RolloutTarget target, AgentView agent) {
+    private static Becomes lostIt(DecisionContext context, RolloutTarget target, AgentView agent) {
         String text =
                 switch (context.kind()) {
                     case CONFIG ->
@@ -155,7 +156,7 @@ final class HealthRules {
         return failed(context, target, TargetReason.RUNNING_DIFFERS, text);
     }
 
-    private static boolean differs(Context context, AgentView agent) {
+    private static boolean differs(DecisionContext context, AgentView agent) {
         return context.kind() == RolloutKind.CONFIG
                 && context.policy().gates().runningProof()
                 && agent.running()
@@ -169,7 +170,7 @@ final class HealthRules {
     }
 
     private static Becomes failed(
-            Context context, RolloutTarget target, TargetReason reason, String message) {
+            DecisionContext context, RolloutTarget target, TargetReason reason, String message) {
         return ApplyRules.failed(context, target, reason, message);
     }
 }

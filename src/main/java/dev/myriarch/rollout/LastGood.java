@@ -22,7 +22,7 @@ final class LastGood {
                         .filter(target -> hasUnprovenOffer(target, offered, agent))
                         .map(target -> target.refs().from())
                         .orElse(offered);
-        return Facts.is(agent.wanted().failed(), good) ? "" : good;
+        return TargetRefMatcher.is(agent.wanted().failed(), good) ? "" : good;
     }
 
     private static boolean hasUnprovenOffer(RolloutTarget target, String offered, AgentView agent) {
@@ -36,8 +36,8 @@ final class LastGood {
             case SUCCEEDED -> false;
             case FAILED -> true;
             case PENDING, WAITING_WINDOW, IN_PROGRESS, VERIFYING, SKIPPED, CANCELLED, ROLLED_BACK ->
-                    !Facts.has(RolloutKind.CONFIG, agent, offered)
-                            || (!Facts.isHealthy(agent) && !target.wasUnhealthyBefore());
+                    !TargetRefMatcher.has(RolloutKind.CONFIG, agent, offered)
+                            || (!TargetRefMatcher.isHealthy(agent) && !target.wasUnhealthyBefore());
         };
     }
 }

@@ -27,7 +27,7 @@ final class OperatorSteps {
         if (refusal.isPresent()) {
             return Decision.nothing(view.rollout().state().wakeAt(), refusal.get());
         }
-        Draft draft = new Draft(view, now).by(request.by());
+        RolloutDraft draft = new RolloutDraft(view, now).by(request.by());
         if (goesOn(request.action()) && ConfigGate.isHeld(view.rollout())) {
             draft.annotate(ConfigGate.ANNOTATION, decision(request, now));
         }
@@ -65,8 +65,8 @@ final class OperatorSteps {
         return new Value.Mapping(entry);
     }
 
-    private static void overrideFreeze(Draft draft, Requested request) {
-        draft.annotate(Context.FREEZE_OVERRIDE, decision(request, draft.context().now()));
+    private static void overrideFreeze(RolloutDraft draft, Requested request) {
+        draft.annotate(DecisionContext.FREEZE_OVERRIDE, decision(request, draft.context().now()));
         draft.event(
                 "freeze_overridden",
                 "warning",
@@ -79,7 +79,7 @@ final class OperatorSteps {
         return request.reason().isBlank() ? done : done + ": " + request.reason();
     }
 
-    private static void resume(Draft draft, Requested request) {
+    private static void resume(RolloutDraft draft, Requested request) {
         CheckSteps.override(draft, request.reason());
         for (int index = 0; index < draft.waves().size(); index++) {
             WaveDraft wave = draft.waves().get(index);
@@ -92,20 +92,20 @@ final class OperatorSteps {
         draft.set(RolloutStatus.RUNNING, "resumed", "info", text("resumed", request));
     }
 
-    private static void acknowledge(Draft draft, int wave, int failures) {
+    private static void acknowledge(RolloutDraft draft, int wave, int failures) {
         int before = draft.context().rollout().waves().get(wave).acknowledgedFailures();
         if (before != failures) {
             draft.change(new RolloutChange.AcknowledgeFailures(wave, before, failures));
         }
     }
 
-    private static void reopen(Draft draft, int wave) {
+    private static void reopen(RolloutDraft draft, int wave) {
         if (draft.waves().get(wave).status() == WaveStatus.FAILED) {
             draft.set(wave, WaveStatus.RUNNING);
         }
     }
 
-    private static void abort(Draft draft, RolloutView view, Requested request) {
+    private static void abort(RolloutDraft draft, RolloutView view, Requested request) {
         cancelUpdates(view).ifPresent(draft::effect);
         draft.change(
                 new RolloutChange.EndTargets(
@@ -133,7 +133,7 @@ final class OperatorSteps {
                 : Optional.of(new Effect.CancelUpdates(view.rollout().id(), references));
     }
 
-    private static void approve(Draft draft, Requested request) {
+    private static void approve(RolloutDraft draft, Requested request) {
         draft.change(new RolloutChange.ApproveWave(draft.currentWave(), request.by()));
         CheckSteps.prepare(draft);
         draft.set(
@@ -144,10 +144,10 @@ final class OperatorSteps {
     }
 
     /** Targets whose earlier rollback failed get another attempt. */
-    private static void rollback(Draft draft, RolloutView view, Requested request) {
+    private static void rollback(RolloutDraft draft, RolloutView view, Requested request) {
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
-            if (ReturnRules.isLost(target)) {
+            if (RollbackRules.isLost(target)) {
                 // An executor does nothing twice that is asked for under the same name.
                 boolean needsName = draft.context().kind() == RolloutKind.VERSION;
                 draft.change(
@@ -157,11 +157,11 @@ final class OperatorSteps {
                                         Observations.planned(target.observations().before()))));
             }
         }
-        ReturnRound.begin(draft, text("rolled back", request));
+        RollbackPass.begin(draft, text("rolled back", request));
     }
 
     /** False when there is none that still is to have what the rollout brings. */
-    private static boolean retry(Draft draft, Retry retry, Requested request) {
+    private static boolean retry(RolloutDraft draft, Retry retry, Requested request) {
         List<AgentId> again = retry.agents();
         if (again.isEmpty() && !CheckSteps.hasFailed(draft.context().rollout())) {
             return false;

@@ -31,7 +31,7 @@ final class PlanDraft {
             return Decision.nothing(
                     Optional.empty(), "an operator has to resolve the previous rollout");
         }
-        Optional<String> outdated = live.flatMap(each -> Outdated.why(view, each));
+        Optional<String> outdated = live.flatMap(each -> SupersedeRules.why(view, each));
         outdated.ifPresent(why -> supersede(live.orElseThrow(), why));
         Optional<RolloutId> ended =
                 outdated.isPresent() ? live.map(each -> each.rollout().id()) : Optional.empty();
@@ -102,7 +102,7 @@ final class PlanDraft {
             if (wanted.isEmpty() || isStopped(candidate, wanted.get())) {
                 continue;
             }
-            switch (Relevance.of(view.kind(), candidate, wanted.get(), ended)) {
+            switch (RolloutNeed.of(view.kind(), candidate, wanted.get(), ended)) {
                 case NONE -> {}
                 case ROLL_OUT -> lacking.add(candidate);
                 case CATCH_UP -> {
@@ -152,7 +152,7 @@ final class PlanDraft {
                 String version = agent.running().version();
                 yield !agent.wanted().error().isEmpty()
                                 || version.isEmpty()
-                                || Facts.isSameVersion(version, goal.to())
+                                || TargetRefMatcher.isSameVersion(version, goal.to())
                         ? Optional.empty()
                         : Optional.of(goal.to());
             }
@@ -198,11 +198,11 @@ final class PlanDraft {
     private void addLate(RolloutView live, List<Candidate> lacking) {
         List<Candidate> late =
                 lacking.stream()
-                        .filter(each -> !Latecomers.isTarget(live.rollout().id(), each))
+                        .filter(each -> !LateJoiners.isTarget(live.rollout().id(), each))
                         .toList();
         if (!late.isEmpty()) {
             reason = Plural.of(late.size(), "agent") + " joined the last wave late";
-            changes.add(Latecomers.join(view, live.rollout(), late, now));
+            changes.add(LateJoiners.join(view, live.rollout(), late, now));
         }
     }
 

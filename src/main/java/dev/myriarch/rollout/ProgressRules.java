@@ -23,7 +23,8 @@ final class ProgressRules {
     private ProgressRules() {}
 
     /** The target with its progress as of now; the same one when that did not change. */
-    static RolloutTarget follow(Context context, RolloutTarget target, Optional<AgentView> agent) {
+    static RolloutTarget follow(
+            DecisionContext context, RolloutTarget target, Optional<AgentView> agent) {
         if (target.state().startedAt().isEmpty()) {
             return target.progress().entries().isEmpty()
                     ? target
@@ -46,7 +47,7 @@ final class ProgressRules {
      * Whether the host tells something new about a target whose state stays as it is. Cheap for
      * configurations, of which there may be many at once.
      */
-    static boolean hasMoved(Context context, TargetView view) {
+    static boolean hasMoved(DecisionContext context, TargetView view) {
         RolloutTarget target = view.target();
         return switch (context.kind()) {
             case CONFIG ->
@@ -63,7 +64,7 @@ final class ProgressRules {
         return agent.running()
                 .config()
                 .filter(config -> config.status() == RemoteConfigStatus.APPLYING)
-                .filter(config -> Facts.is(config.hash(), target.refs().to()))
+                .filter(config -> TargetRefMatcher.is(config.hash(), target.refs().to()))
                 .isPresent();
     }
 

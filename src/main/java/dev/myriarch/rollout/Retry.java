@@ -78,7 +78,8 @@ public record Retry(List<AgentId> agents, Map<Integer, Integer> stillFailed) {
                 .filter(agent -> agent.fleet().equals(Optional.of(change.fleet())))
                 .filter(agent ->
                         change.kind() != RolloutKind.CONFIG
-                                || Facts.is(agent.wanted().assigned(), view.target().refs().to()))
+                                || TargetRefMatcher.is(
+                                        agent.wanted().assigned(), view.target().refs().to()))
                 .isPresent();
     }
 }

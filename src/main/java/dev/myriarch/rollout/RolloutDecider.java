@@ -22,7 +22,7 @@ public final class RolloutDecider {
     public static Decision decide(RolloutView view, EngineEvent event, Instant now) {
         Instant at = now.truncatedTo(ChronoUnit.MICROS);
         return switch (event) {
-            case EngineEvent.Tick(Unseen unloaded) -> tick(view, unloaded, at);
+            case EngineEvent.Tick(UnloadedTargetSummary unloaded) -> tick(view, unloaded, at);
             case EngineEvent.Requested requested -> OperatorSteps.decide(view, requested, at);
             case EngineEvent.RetryPrepared(var request, var retry) ->
                     OperatorSteps.decide(view, request, retry, at);
@@ -32,14 +32,14 @@ public final class RolloutDecider {
         };
     }
 
-    private static Decision tick(RolloutView view, Unseen unloaded, Instant now) {
+    private static Decision tick(RolloutView view, UnloadedTargetSummary unloaded, Instant now) {
         if (view.surroundings().readOnly()) {
             return Decision.nothing(Optional.empty(), "an administrator has stopped all changes");
         }
         return switch (view.rollout().state().status()) {
             case PENDING, RUNNING, WAITING_APPROVAL, PAUSED ->
-                    ForwardRound.decide(view, unloaded, now);
-            case ROLLING_BACK -> ReturnRound.decide(view, unloaded, now);
+                    ForwardPass.decide(view, unloaded, now);
+            case ROLLING_BACK -> RollbackPass.decide(view, unloaded, now);
             case FAILED, COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED ->
                     Decision.nothing(Optional.empty(), "");
         };

@@ -45,8 +45,8 @@ public final class RolloutRunner {
     private final Supplier<Surroundings> surroundings;
     private final String serverTimezone;
     private final Supplier<UUID> newId;
-    private final Outside outside;
-    private final Ticks ticks;
+    private final EffectDispatcher dispatcher;
+    private final RolloutReconciler reconciler;
     private final BoundedCycle<String> planning;
 
     /** The stores that the runner reads and writes. */
@@ -78,7 +78,7 @@ public final class RolloutRunner {
 
     /**
      * @param serverTimezone IANA zone of agents and policies without one
-     * @param outside takes what is not about configurations
+     * @param dispatcher takes what is not about configurations
      */
     public RolloutRunner(
             ActiveSnapshot snapshot,
@@ -88,7 +88,7 @@ public final class RolloutRunner {
             Supplier<Surroundings> surroundings,
             String serverTimezone,
             Supplier<UUID> newId,
-            Outside outside) {
+            EffectDispatcher dispatcher) {
         this.snapshot = snapshot;
         this.stores = stores;
         this.bus = bus;
@@ -96,10 +96,11 @@ public final class RolloutRunner {
         this.surroundings = surroundings;
         this.serverTimezone = serverTimezone;
         this.newId = newId;
-        this.outside = outside;
+        this.dispatcher = dispatcher;
         this.planning = new BoundedCycle<>("planning of configuration rollouts", clock);
-        this.ticks =
-                new Ticks(stores.views(), clock, this::around, decision -> write(decision, SYSTEM));
+        this.reconciler =
+                new RolloutReconciler(
+                        stores.views(), clock, this::around, decision -> write(decision, SYSTEM));
     }
 
     /**
@@ -192,7 +193,7 @@ public final class RolloutRunner {
 
     /** Who wrote the commits that the rollout follows from. */
     Value.Mapping annotations(String fleet, RolloutKind kind, String revision) {
-        return FourEyes.annotations(stores.authors().emailsOf(fleet, kind, revision));
+        return SeparateApproverRule.annotations(stores.authors().emailsOf(fleet, kind, revision));
     }
 
     /** The policy of this name, or the built-in one. */
@@ -211,17 +212,17 @@ public final class RolloutRunner {
 
     /** Lets every live rollout go on as far as it can. */
     public void tick() {
-        ticks.tick();
+        reconciler.tick();
     }
 
     /** When the next tick is due at the latest, by what the last one has seen. */
     public Optional<Instant> nextTick() {
-        return ticks.next();
+        return reconciler.next();
     }
 
     private Surroundings around(RolloutId id) {
         Surroundings calm = surroundings.get();
-        return outside.isBusy(id) ? calm.withBusyExecutor() : calm;
+        return dispatcher.isBusy(id) ? calm.withBusyExecutor() : calm;
     }
 
     /**
@@ -229,7 +230,8 @@ public final class RolloutRunner {
      * wave may no longer hold by the time the executor gets the last batch.
      */
     public List<Effect.Update> due(RolloutId id, int wave, List<Effect.Update> updates) {
-        return ticks.starting(() -> recordDue(id, new EngineEvent.ExecutorNeeded(wave, updates)));
+        return reconciler.starting(
+                () -> recordDue(id, new EngineEvent.ExecutorNeeded(wave, updates)));
     }
 
     private List<Effect.Update> recordDue(RolloutId id, EngineEvent event) {
@@ -286,9 +288,10 @@ public final class RolloutRunner {
      *     any more ({@link ErrorCode#CONFLICT}), or when the action is not allowed now ({@link
      *     ErrorCode#PRECONDITION_FAILED})
      */
-    public Rollout act(RolloutId id, EngineEvent.Requested request, Seen seen) {
+    public Rollout act(
+            RolloutId id, EngineEvent.Requested request, ActionPrecondition precondition) {
         try {
-            return tryToAct(id, request, seen);
+            return tryToAct(id, request, precondition);
         } catch (MyriarchException refused) {
             if (refused.code() == ErrorCode.CONFLICT
                     || refused.code() == ErrorCode.PRECONDITION_FAILED) {
@@ -301,17 +304,18 @@ public final class RolloutRunner {
         }
     }
 
-    private Rollout tryToAct(RolloutId id, EngineEvent.Requested request, Seen seen) {
+    private Rollout tryToAct(
+            RolloutId id, EngineEvent.Requested request, ActionPrecondition precondition) {
         EngineEvent event =
                 request.action() == OperatorAction.RETRY_FAILED
-                        ? prepareRetry(id, request, seen)
+                        ? prepareRetry(id, request, precondition)
                         : request;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             RolloutView view =
                     stores.views()
                             .view(id, event, surroundings.get())
                             .orElseThrow(() -> unknown(id));
-            seen.check(view.rollout());
+            precondition.check(view.rollout());
             Instant now = clock.instant();
             Decision decision = RolloutDecider.decide(view, event, now);
             if (decision.changes().isEmpty()) {
@@ -333,11 +337,12 @@ public final class RolloutRunner {
      * Reads the targets in parts, and before the view that is decided on: an operator who read a
      * whole fleet after it would lose every race against the leader.
      */
-    private EngineEvent prepareRetry(RolloutId id, EngineEvent.Requested request, Seen seen) {
+    private EngineEvent prepareRetry(
+            RolloutId id, EngineEvent.Requested request, ActionPrecondition precondition) {
         RolloutViews views = stores.views();
         RolloutView bare =
                 views.view(id, List.of(), surroundings.get()).orElseThrow(() -> unknown(id));
-        seen.check(bare.rollout());
+        precondition.check(bare.rollout());
         Optional<String> refusal = ActionRules.refusal(bare, request);
         if (refusal.isPresent()) {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
@@ -389,10 +394,10 @@ public final class RolloutRunner {
                                     agents.subList(from, Math.min(from + CHUNK, agents.size()))));
                 }
             }
-            case Effect.Notify notice -> outside.tell(notice);
-            case Effect.StartUpdates updates -> outside.start(updates);
-            case Effect.CancelUpdates updates -> outside.cancel(updates);
-            case Effect.AskCheck question -> outside.ask(question);
+            case Effect.Notify notice -> dispatcher.tell(notice);
+            case Effect.StartUpdates updates -> dispatcher.start(updates);
+            case Effect.CancelUpdates updates -> dispatcher.cancel(updates);
+            case Effect.AskCheck question -> dispatcher.ask(question);
         }
     }
 

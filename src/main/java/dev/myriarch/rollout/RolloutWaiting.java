@@ -35,7 +35,7 @@ public record RolloutWaiting(
                     Collections.nCopies(view.rollout().waves().size(), Optional.empty());
             return new RolloutWaiting(Optional.empty(), none, Map.of());
         }
-        Context context = new Context(view, now.truncatedTo(ChronoUnit.MICROS));
+        DecisionContext context = new DecisionContext(view, now.truncatedTo(ChronoUnit.MICROS));
         TargetHolds holds = TargetHolds.of(context, view);
         Map<AgentId, Waiting> targets = new HashMap<>();
         for (TargetView each : view.targets()) {
@@ -52,7 +52,7 @@ public record RolloutWaiting(
     }
 
     private static Optional<Waiting> rollout(
-            Context context, List<Optional<Waiting>> waves, Map<AgentId, Waiting> targets) {
+            DecisionContext context, List<Optional<Waiting>> waves, Map<AgentId, Waiting> targets) {
         Rollout.State state = context.rollout().state();
         if (!context.surroundings().hasLeader()) {
             return Optional.of(WaitingTexts.leader(state));
@@ -72,7 +72,7 @@ public record RolloutWaiting(
     }
 
     private static Optional<Waiting> wave(
-            Context context, int index, TargetHolds holds, Map<AgentId, Waiting> targets) {
+            DecisionContext context, int index, TargetHolds holds, Map<AgentId, Waiting> targets) {
         Rollout.Wave wave = context.rollout().waves().get(index);
         return switch (wave.status()) {
             case PENDING ->
@@ -84,7 +84,7 @@ public record RolloutWaiting(
                     holds.isMoving(index)
                             ? Optional.empty()
                             : first(index, holds, targets)
-                                    .or(() -> CheckWords.waiting(context, index));
+                                    .or(() -> CheckTexts.waiting(context, index));
             case COMPLETED, FAILED, SKIPPED -> Optional.empty();
         };
     }

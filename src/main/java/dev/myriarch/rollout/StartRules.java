@@ -22,15 +22,15 @@ final class StartRules {
     /**
      * @param waveStart when its wave began
      */
-    static Verdict judge(Context context, Instant waveStart, TargetView view) {
+    static Verdict judge(DecisionContext context, Instant waveStart, TargetView view) {
         RolloutTarget target = view.target();
         AgentView agent = view.agent().orElseThrow();
         if (context.kind() == RolloutKind.CONFIG
-                && !Facts.is(agent.wanted().assigned(), target.refs().to())) {
+                && !TargetRefMatcher.is(agent.wanted().assigned(), target.refs().to())) {
             return Hold.open(Code.OUTDATED, waveStart);
         }
         if (context.kind() == RolloutKind.CONFIG && hasRefused(target, agent)) {
-            return ApplyRules.refused(context, target, Facts.configError(agent));
+            return ApplyRules.refused(context, target, TargetRefMatcher.configError(agent));
         }
         Instant since = target.observations().waitingSince().orElse(waveStart);
         if (isMerging(target)) {
@@ -67,7 +67,7 @@ final class StartRules {
     /** It got the configuration on another way, and nobody asked for another attempt since. */
     private static boolean hasRefused(RolloutTarget target, AgentView agent) {
         Instant since = target.observations().waitingSince().orElse(Instant.MIN);
-        return Facts.is(agent.wanted().failed(), target.refs().to())
+        return TargetRefMatcher.is(agent.wanted().failed(), target.refs().to())
                 && agent.running().config().filter(told -> told.at().isAfter(since)).isPresent();
     }
 
@@ -75,7 +75,7 @@ final class StartRules {
      * The grace period runs from when the agent left. If the server ended the connection, it runs
      * from the creation of the rollout at the earliest: the server may have been down until then.
      */
-    private static Verdict offline(Context context, RolloutTarget target, AgentView agent) {
+    private static Verdict offline(DecisionContext context, RolloutTarget target, AgentView agent) {
         Duration grace = context.policy().timing().offlineGracePeriod();
         boolean byServer = agent.link().isLostByServer();
         Instant back = context.reconnectUntil(agent);
@@ -97,7 +97,7 @@ final class StartRules {
     }
 
     private static Verdict updater(
-            Context context, Instant since, RolloutTarget target, AgentView agent) {
+            DecisionContext context, Instant since, RolloutTarget target, AgentView agent) {
         Instant graceEnd = since.plus(context.policy().timing().offlineGracePeriod());
         Optional<UpdaterView> updater = agent.updater();
         if (updater.filter(UpdaterView::online).isPresent()) {
@@ -118,7 +118,7 @@ final class StartRules {
     }
 
     private static Becomes ended(
-            Context context,
+            DecisionContext context,
             RolloutTarget target,
             TargetStatus end,
             TargetReason reason,

@@ -19,9 +19,11 @@ final class TargetHolds {
 
     private TargetHolds() {}
 
-    static TargetHolds of(Context context, RolloutView view) {
+    static TargetHolds of(DecisionContext context, RolloutView view) {
         Rollout rollout = view.rollout();
-        Slots slots = Slots.of(view, rollout.counts().inProgress(), each -> each.state().status());
+        ConcurrencySlots slots =
+                ConcurrencySlots.of(
+                        view, rollout.counts().inProgress(), each -> each.state().status());
         TargetHolds holds = new TargetHolds();
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
@@ -56,11 +58,12 @@ final class TargetHolds {
                 .toList();
     }
 
-    private static Optional<Hold> hold(Context context, Slots slots, TargetView view) {
+    private static Optional<Hold> hold(
+            DecisionContext context, ConcurrencySlots slots, TargetView view) {
         RolloutTarget target = view.target();
         boolean isBack = context.rollout().state().status() == RolloutStatus.ROLLING_BACK;
         Optional<Deferral> deferral = target.observations().deferral();
-        if (isBack && ReturnRules.isDue(target) && deferral.isPresent()) {
+        if (isBack && RollbackRules.isDue(target) && deferral.isPresent()) {
             return deferral.map(each -> Hold.open(each.code(), each.since()));
         }
         Optional<Verdict> verdict =
@@ -69,14 +72,15 @@ final class TargetHolds {
                     case IN_PROGRESS, VERIFYING ->
                             Optional.of(
                                     isBack
-                                            ? ReturnRound.judge(context, view)
-                                            : ForwardRound.judge(context, view, target));
+                                            ? RollbackPass.judge(context, view)
+                                            : ForwardPass.judge(context, view, target));
                     case SUCCEEDED, FAILED, SKIPPED, CANCELLED, ROLLED_BACK -> Optional.empty();
                 };
         return verdict.filter(Hold.class::isInstance).map(Hold.class::cast);
     }
 
-    private static Verdict waiting(Context context, Slots slots, TargetView view) {
+    private static Verdict waiting(
+            DecisionContext context, ConcurrencySlots slots, TargetView view) {
         Rollout rollout = context.rollout();
         RolloutTarget target = view.target();
         Rollout.Wave wave = rollout.waves().get(target.wave());
@@ -93,9 +97,9 @@ final class TargetHolds {
             }
             case PENDING, RUNNING, ROLLING_BACK, COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> {}
         }
-        Verdict verdict = Starts.judge(context, new WaveDraft(wave, context.now()), view);
+        Verdict verdict = TargetStarter.judge(context, new WaveDraft(wave, context.now()), view);
         return verdict instanceof Verdict.Ready
-                ? Starts.obstacle(context, slots, view)
+                ? TargetStarter.obstacle(context, slots, view)
                         .or(() -> told(target))
                         .<Verdict>map(code -> Hold.open(code, wave.startedAt().orElse(since)))
                         .orElse(verdict)

@@ -13,7 +13,7 @@ final class UnprovenWaves {
     private UnprovenWaves() {}
 
     /** The name of the last wave with agents before the current one, if none of them succeeded. */
-    static Optional<String> previous(Draft draft) {
+    static Optional<String> previous(RolloutDraft draft) {
         for (int index = draft.currentWave() - 1; index >= 0; index--) {
             WaveDraft wave = draft.waves().get(index);
             if (wave.total() > 0) {
@@ -29,7 +29,7 @@ final class UnprovenWaves {
      *
      * @return whether it was paused
      */
-    static boolean pauseInsteadOfCompleting(Draft draft) {
+    static boolean pauseInsteadOfCompleting(RolloutDraft draft) {
         OptionalInt tried = lastTried(draft);
         if (tried.isEmpty()) {
             return false;
@@ -55,38 +55,38 @@ final class UnprovenWaves {
         if (wave.status() != WaveStatus.FAILED) {
             draft.set(tried.getAsInt(), WaveStatus.FAILED);
         }
-        ForwardRound.pause(draft, text);
+        ForwardPass.pause(draft, text);
         return true;
     }
 
     /** An operator resumes: the agents that were skipped so far do not pause the rollout again. */
-    static void acknowledge(Draft draft) {
+    static void acknowledge(RolloutDraft draft) {
         setAcknowledged(draft, unhealthyBefore(draft));
     }
 
     /** An operator retries: what the skipped agents do next is new. */
-    static void resetAcknowledged(Draft draft) {
+    static void resetAcknowledged(RolloutDraft draft) {
         setAcknowledged(draft, 0);
     }
 
-    private static void setAcknowledged(Draft draft, int targets) {
+    private static void setAcknowledged(RolloutDraft draft, int targets) {
         if (targets != acknowledged(draft)) {
             draft.annotate(ACKNOWLEDGED, Value.of(targets));
         }
     }
 
-    private static int acknowledged(Draft draft) {
+    private static int acknowledged(RolloutDraft draft) {
         return draft.context().rollout().annotations().entries().get(ACKNOWLEDGED)
                         instanceof Value.Int(var targets)
                 ? targets.intValue()
                 : 0;
     }
 
-    private static int unhealthyBefore(Draft draft) {
+    private static int unhealthyBefore(RolloutDraft draft) {
         return draft.waves().stream().mapToInt(WaveDraft::unhealthyBefore).sum();
     }
 
-    private static OptionalInt lastTried(Draft draft) {
+    private static OptionalInt lastTried(RolloutDraft draft) {
         for (int index = draft.waves().size() - 1; index >= 0; index--) {
             if (draft.waves().get(index).isTried()) {
                 return OptionalInt.of(index);

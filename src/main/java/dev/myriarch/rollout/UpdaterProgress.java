@@ -36,7 +36,7 @@ final class UpdaterProgress {
     private UpdaterProgress() {}
 
     /** Whether the host may still tell how a failed update ends. */
-    static boolean isFollowed(Context context, RolloutTarget target) {
+    static boolean isFollowed(DecisionContext context, RolloutTarget target) {
         return context.needsUpdater()
                 && target.state().status() == TargetStatus.FAILED
                 && target.state()
@@ -55,7 +55,8 @@ final class UpdaterProgress {
                         .filter(each -> !each.at().isBefore(since))
                         .map(UpdaterView.Installation::state)
                         .filter(each ->
-                                Facts.isSameVersion(each.offeredVersion(), target.refs().to()));
+                                TargetRefMatcher.isSameVersion(
+                                        each.offeredVersion(), target.refs().to()));
         OptionalInt percent = report.map(PackageReport.State::percent).orElse(OptionalInt.empty());
         if (attempt.isPresent()) {
             return told(target, attempt.get(), percent);
@@ -69,7 +70,7 @@ final class UpdaterProgress {
     }
 
     private static boolean belongs(RolloutTarget target, UpdateAttempt attempt) {
-        return Facts.isSameVersion(attempt.version(), target.refs().to())
+        return TargetRefMatcher.isSameVersion(attempt.version(), target.refs().to())
                 && attempt.startedAt()
                         .filter(at ->
                                 target.state()

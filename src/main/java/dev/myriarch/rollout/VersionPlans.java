@@ -38,7 +38,7 @@ public final class VersionPlans {
     private final Choices choices;
     private final Stores stores;
     private final RolloutRunner runner;
-    private final LeftOutBridges bridges;
+    private final SkippedBridgeRecorder bridges;
     private final InstantSource clock;
     private final BoundedCycle<String> cycle;
     private final LongSupplier term;
@@ -74,7 +74,7 @@ public final class VersionPlans {
             Choices choices,
             Stores stores,
             RolloutRunner runner,
-            LeftOutBridges bridges,
+            SkippedBridgeRecorder bridges,
             InstantSource clock,
             LongSupplier term) {
         this.snapshot = snapshot;
@@ -218,7 +218,8 @@ public final class VersionPlans {
             String fleet, Goal goal, Optional<RolloutView> live) {
         Optional<RolloutId> covering =
                 live.map(RolloutView::rollout)
-                        .filter(rollout -> Facts.isSameVersion(goal.to(), rollout.change().to()))
+                        .filter(rollout ->
+                                TargetRefMatcher.isSameVersion(goal.to(), rollout.change().to()))
                         .map(Rollout::id);
         return stores.views().withOpenVersions(fleet, goal.policy(), covering);
     }

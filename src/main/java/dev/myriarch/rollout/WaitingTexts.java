@@ -16,7 +16,7 @@ final class WaitingTexts {
 
     private WaitingTexts() {}
 
-    static Waiting target(Context context, TargetView view, Hold hold) {
+    static Waiting target(DecisionContext context, TargetView view, Hold hold) {
         boolean isStarted = view.target().state().status().isRunning();
         boolean isOpen =
                 hold.until().equals(Verdict.NEVER)
@@ -31,7 +31,7 @@ final class WaitingTexts {
                 next(context, view, hold, isStarted));
     }
 
-    private static String text(Context context, TargetView view, Code code) {
+    private static String text(DecisionContext context, TargetView view, Code code) {
         PolicySnapshot policy = context.policy();
         return switch (code) {
             case APPROVAL -> "the wave needs approval";
@@ -79,7 +79,7 @@ final class WaitingTexts {
     private static String updaterDisagrees(TargetView view) {
         RolloutTarget target = view.target();
         String wanted =
-                ReturnRules.isRollingBack(target) ? target.refs().from() : target.refs().to();
+                RollbackRules.isRollingBack(target) ? target.refs().from() : target.refs().to();
         return view.agent().map(agent -> ApplyRules.updaterDisagrees(agent, wanted)).orElse("");
     }
 
@@ -88,7 +88,8 @@ final class WaitingTexts {
         return message.isEmpty() ? otherwise : message;
     }
 
-    private static String next(Context context, TargetView view, Hold hold, boolean isStarted) {
+    private static String next(
+            DecisionContext context, TargetView view, Hold hold, boolean isStarted) {
         return switch (hold.code()) {
             case APPROVAL -> "an operator approves the wave";
             case WINDOW, FREEZE -> opens(context, view, hold.until());
@@ -112,7 +113,7 @@ final class WaitingTexts {
         };
     }
 
-    private static String freeze(Context context, TargetView view) {
+    private static String freeze(DecisionContext context, TargetView view) {
         return context.startTime(timezone(view)).freeze();
     }
 
@@ -120,7 +121,7 @@ final class WaitingTexts {
         return view.agent().map(agent -> agent.place().timezone()).orElse("");
     }
 
-    private static String opens(Context context, TargetView view, Instant at) {
+    private static String opens(DecisionContext context, TargetView view, Instant at) {
         if (at.equals(Verdict.NEVER)) {
             return "there is no upcoming window";
         }

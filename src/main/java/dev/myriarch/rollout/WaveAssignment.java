@@ -47,7 +47,7 @@ public final class WaveAssignment {
         static Availability of(
                 AgentView agent, Duration gracePeriod, Instant servedSince, Instant now) {
             if (agent.link().online()) {
-                return Facts.isHealthy(agent) ? HEALTHY : UNHEALTHY;
+                return TargetRefMatcher.isHealthy(agent) ? HEALTHY : UNHEALTHY;
             }
             Instant longAgo = now.minus(MAX_RECONNECT);
             boolean stayedAway =

@@ -7,7 +7,7 @@ import java.util.Optional;
 final class WaveSteps {
     private WaveSteps() {}
 
-    static void advance(Draft draft) {
+    static void advance(RolloutDraft draft) {
         while (draft.status().isLive() && !isBusyBefore(draft) && step(draft)) {
             // Waves without targets are passed in one go.
         }
@@ -17,7 +17,7 @@ final class WaveSteps {
     }
 
     /** Whether the current wave is over, or nothing stands before its approval any more. */
-    static boolean isDue(Draft draft) {
+    static boolean isDue(RolloutDraft draft) {
         WaveDraft wave = draft.wave();
         boolean isOver = wave.open() == 0 && wave.checks().stream().noneMatch(CheckState::isOpen);
         return !isBusyBefore(draft) && (isOver || (!wave.hasBegun() && !awaitsAgent(draft)));
@@ -28,7 +28,7 @@ final class WaveSteps {
      * asks for it when one of its agents is connected. Until then it skips those whose grace period
      * ends, so the rollout of a fleet that is entirely offline completes.
      */
-    static boolean awaitsAgent(Draft draft) {
+    static boolean awaitsAgent(RolloutDraft draft) {
         return draft.wave().status() == WaveStatus.PENDING
                 && !draft.wave().requiresApproval()
                 && passed(draft).isEmpty()
@@ -36,20 +36,21 @@ final class WaveSteps {
                 && !isBusyBefore(draft);
     }
 
-    private static boolean seesConnectedAgent(Draft draft) {
+    private static boolean seesConnectedAgent(RolloutDraft draft) {
         return draft.context().targets().stream()
                 .filter(each -> each.target().wave() == draft.currentWave())
-                .anyMatch(each -> Starts.isWaiting(each.target()) && Starts.isConnected(each));
+                .anyMatch(each ->
+                        TargetStarter.isWaiting(each.target()) && TargetStarter.isConnected(each));
     }
 
     /** Targets of earlier waves may have got another attempt. */
-    private static boolean isBusyBefore(Draft draft) {
+    private static boolean isBusyBefore(RolloutDraft draft) {
         return draft.waves().subList(0, draft.currentWave()).stream()
                 .anyMatch(wave -> wave.open() > 0);
     }
 
     /** False when there is nothing to do before something happens. */
-    private static boolean step(Draft draft) {
+    private static boolean step(RolloutDraft draft) {
         WaveDraft wave = draft.wave();
         return switch (wave.status()) {
             case PENDING -> begin(draft, wave);
@@ -80,7 +81,7 @@ final class WaveSteps {
         };
     }
 
-    private static boolean begin(Draft draft, WaveDraft wave) {
+    private static boolean begin(RolloutDraft draft, WaveDraft wave) {
         if (wave.total() == 0) {
             draft.set(draft.currentWave(), WaveStatus.SKIPPED);
             return next(draft);
@@ -113,7 +114,7 @@ final class WaveSteps {
         return false;
     }
 
-    private static void await(Draft draft, WaveDraft wave) {
+    private static void await(RolloutDraft draft, WaveDraft wave) {
         if (draft.status() != RolloutStatus.WAITING_APPROVAL) {
             draft.set(
                     RolloutStatus.WAITING_APPROVAL,
@@ -127,7 +128,7 @@ final class WaveSteps {
      * The wave directly before this one that needs an approval and was passed without agents, as
      * happens in small fleets. The approval is then due here: nobody else was asked.
      */
-    private static Optional<String> passed(Draft draft) {
+    private static Optional<String> passed(RolloutDraft draft) {
         for (int index = draft.currentWave() - 1; index >= 0; index--) {
             WaveDraft wave = draft.waves().get(index);
             if (wave.status() != WaveStatus.SKIPPED) {
@@ -140,7 +141,7 @@ final class WaveSteps {
         return Optional.empty();
     }
 
-    private static String because(Draft draft) {
+    private static String because(RolloutDraft draft) {
         return UnprovenWaves.previous(draft)
                 .map(name -> ": no agent in wave " + name + " succeeded")
                 .or(() ->
@@ -150,13 +151,13 @@ final class WaveSteps {
                 .orElse("");
     }
 
-    private static void run(Draft draft) {
+    private static void run(RolloutDraft draft) {
         if (draft.status() != RolloutStatus.RUNNING) {
             draft.set(RolloutStatus.RUNNING, "running", "info", "targets of a wave are under way");
         }
     }
 
-    private static boolean next(Draft draft) {
+    private static boolean next(RolloutDraft draft) {
         if (draft.currentWave() + 1 < draft.waves().size()) {
             draft.nextWave();
             return true;
@@ -175,7 +176,7 @@ final class WaveSteps {
         return false;
     }
 
-    private static void event(Draft draft, String type, String text) {
+    private static void event(RolloutDraft draft, String type, String text) {
         draft.event(type, "info", Optional.of(draft.currentWave()), Optional.empty(), text);
     }
 }

@@ -1,7 +1,7 @@
 package dev.myriarch.sigstore;
 
-import dev.myriarch.sigstore.Verdict.Refused;
-import dev.myriarch.sigstore.Verdict.Verified;
+import dev.myriarch.sigstore.BundleVerdict.Refused;
+import dev.myriarch.sigstore.BundleVerdict.Verified;
 import dev.sigstore.KeylessVerificationException;
 import dev.sigstore.KeylessVerifier;
 import dev.sigstore.VerificationOptions;
@@ -108,7 +108,7 @@ public final class BundleVerifier {
      * @param sha256 32 bytes, of the file as it is here
      * @param bundle the content of its {@code .sigstore.json}
      */
-    public Verdict verify(byte[] sha256, byte[] bundle, ExpectedSigner expected) {
+    public BundleVerdict verify(byte[] sha256, byte[] bundle, ExpectedSigner expected) {
         if (bundle.length > MAXIMUM_BUNDLE_BYTES) {
             return new Refused(
                     "the bundle has %d bytes, a real one at most %d"
@@ -135,7 +135,8 @@ public final class BundleVerifier {
         }
     }
 
-    private Verdict check(byte[] sha256, Bundle bundle, ExpectedSigner expected) throws Exception {
+    private BundleVerdict check(byte[] sha256, Bundle bundle, ExpectedSigner expected)
+            throws Exception {
         // Of several entries the library verifies the first, but takes the time from any.
         if (bundle.getEntries().size() != 1) {
             return new Refused(
@@ -155,7 +156,7 @@ public final class BundleVerifier {
                 bundle,
                 VerificationOptions.builder().addCertificateMatchers(matcher).build());
         return requireTimeInsideCertificate(bundle, certificate)
-                .<Verdict>map(Refused::new)
+                .<BundleVerdict>map(Refused::new)
                 .orElseGet(() -> new Verified(signer));
     }
 

@@ -1,8 +1,8 @@
 package dev.myriarch.sigstore;
 
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
 import dev.myriarch.outbound.HttpCaller;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.sigstore.tuf.TufClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +43,7 @@ public final class TufRepository {
     private final String host;
     private final Optional<Path> firstRoot;
     private final HttpCaller http;
-    private final TufFolder cache;
+    private final TufCacheDirectory cache;
 
     /**
      * @param firstRoot a {@code root.json} of the repository; empty for the public one and its
@@ -55,7 +55,7 @@ public final class TufRepository {
         this.host = Objects.toString(url.getHost(), "that address");
         this.firstRoot = firstRoot;
         this.http = http;
-        this.cache = new TufFolder(cache);
+        this.cache = new TufCacheDirectory(cache);
     }
 
     /** The {@code trusted_root.json} that it has now, when signatures can be checked with it. */
@@ -119,13 +119,15 @@ public final class TufRepository {
     }
 
     private Optional<byte[]> load(String name) throws IOException {
-        HttpAnswer answer = http.send(HttpCall.get(URI.create(url + "/" + name), Map.of(), LIMITS));
-        return switch (answer.status()) {
-            case 200 -> Optional.of(answer.body());
+        OutboundResponse response =
+                http.send(HttpCall.get(URI.create(url + "/" + name), Map.of(), LIMITS));
+        return switch (response.status()) {
+            case 200 -> Optional.of(response.body());
             // Buckets that nobody may list say 403 for what they do not have.
             case 403, 404 -> Optional.empty();
             default ->
-                    throw new IOException("it answered %d for %s".formatted(answer.status(), name));
+                    throw new IOException(
+                            "it answered %d for %s".formatted(response.status(), name));
         };
     }
 }

@@ -19,7 +19,7 @@ final class Churn {
         }
     }
 
-    private static double rate(PlayedHost host) {
+    private static double rate(SimulatedHost host) {
         return host.host().group().behavior().failures().offlineChurn();
     }
 
@@ -32,7 +32,7 @@ final class Churn {
                             if (simulation.isClosed()) {
                                 return;
                             }
-                            for (PlayedHost host : simulation.hosts()) {
+                            for (SimulatedHost host : simulation.hosts()) {
                                 if (simulation.chance() < rate(host) / STEPS_A_MINUTE) {
                                     double part = simulation.chance();
                                     long more = (long) (part * LONGEST.minus(SHORTEST).toMillis());

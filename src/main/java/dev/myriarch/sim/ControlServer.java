@@ -132,7 +132,7 @@ final class ControlServer {
                 simulation.hosts().stream()
                         .filter(host -> hostname.isEmpty() || host.host().name().equals(hostname))
                         .limit(MOST_SHOWN)
-                        .map(PlayedHost::describe)
+                        .map(SimulatedHost::describe)
                         .toList());
     }
 

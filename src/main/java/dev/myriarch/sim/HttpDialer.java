@@ -20,7 +20,7 @@ import javax.net.ssl.SSLContext;
  * specification, "Plain HTTP Transport"). There is no connection, so dialing asks nobody: the first
  * message shows whether the server lets the agent in.
  */
-final class HttpDialer implements Wire.Dialer {
+final class HttpDialer implements SimConnection.Dialer {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final HttpClient client;
@@ -46,10 +46,10 @@ final class HttpDialer implements Wire.Dialer {
     }
 
     @Override
-    public Wire.Attempt dial(Wire.Listener listener) {
+    public SimConnection.Attempt dial(SimConnection.Listener listener) {
         Line line = new Line(listener);
         open.add(line);
-        return new Wire.Attempt.Opened(line);
+        return new SimConnection.Attempt.Opened(line);
     }
 
     @Override
@@ -65,8 +65,8 @@ final class HttpDialer implements Wire.Dialer {
     }
 
     /** The messages of one agent, one after the other. */
-    private final class Line implements Wire {
-        private final Wire.Listener listener;
+    private final class Line implements SimConnection {
+        private final SimConnection.Listener listener;
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private final ReentrantLock lock = new ReentrantLock();
 
@@ -74,7 +74,7 @@ final class HttpDialer implements Wire.Dialer {
         private CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
         private boolean over;
 
-        Line(Wire.Listener listener) {
+        Line(SimConnection.Listener listener) {
             this.listener = listener;
         }
 
@@ -97,11 +97,13 @@ final class HttpDialer implements Wire.Dialer {
             return client.sendAsync(post, HttpResponse.BodyHandlers.ofByteArray())
                     .handle((answer, failure) -> {
                         if (failure != null) {
-                            end(new Wire.Attempt.Failed(reason(failure)));
+                            end(new SimConnection.Attempt.Failed(reason(failure)));
                         } else if (answer.statusCode() == 200) {
                             listener.received(answer.body(), 0);
                         } else {
-                            end(new Wire.Attempt.Refused(answer.statusCode(), retryAfter(answer)));
+                            end(
+                                    new SimConnection.Attempt.Refused(
+                                            answer.statusCode(), retryAfter(answer)));
                         }
                         return null;
                     });
@@ -119,7 +121,7 @@ final class HttpDialer implements Wire.Dialer {
                     .map(text -> Duration.ofSeconds(Long.parseLong(text)));
         }
 
-        private void end(Wire.Attempt.Futile outcome) {
+        private void end(SimConnection.Attempt.Futile outcome) {
             if (endsNow()) {
                 listener.futile(outcome);
             }

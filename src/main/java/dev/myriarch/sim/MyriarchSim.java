@@ -1,6 +1,6 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.Ending;
+import dev.myriarch.base.GracefulShutdown;
 import dev.myriarch.config.ConfigException;
 import java.time.Duration;
 import picocli.CommandLine;
@@ -20,13 +20,13 @@ public final class MyriarchSim {
     public static void main(String[] args) {
         // One line for each message. Read before the first one is logged, so it comes first.
         System.setProperty("java.util.logging.SimpleFormatter.format", "%1$tT %4$s %5$s%6$s%n");
-        Ending ending = new Ending(Duration.ofSeconds(15));
-        ending.exit(commandLine(ending).execute(args));
+        GracefulShutdown shutdown = new GracefulShutdown(Duration.ofSeconds(15));
+        shutdown.exit(commandLine(shutdown).execute(args));
     }
 
-    static CommandLine commandLine(Ending ending) {
+    static CommandLine commandLine(GracefulShutdown shutdown) {
         return new CommandLine(new MyriarchSim())
-                .addSubcommand(new RunCommand(ending))
+                .addSubcommand(new RunCommand(shutdown))
                 .addSubcommand(new TortureCommand())
                 .setUsageHelpWidth(WIDTH)
                 .setExecutionExceptionHandler((problem, command, _) -> {

@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
 import dev.myriarch.base.UuidV7;
-import dev.myriarch.sim.agent.Components;
+import dev.myriarch.sim.agent.ComponentTypes;
 import dev.myriarch.sim.agent.Host;
 import dev.myriarch.sim.agent.HostGroup;
 import dev.myriarch.sim.agent.Site;
@@ -34,10 +34,10 @@ public final class Population {
                     List.of("macOS 15.6", "macOS 26.1"));
 
     private final Profile profile;
-    private final Components components;
+    private final ComponentTypes components;
     private final List<Host> hosts;
 
-    private Population(Profile profile, Components components, List<Host> hosts) {
+    private Population(Profile profile, ComponentTypes components, List<Host> hosts) {
         this.profile = profile;
         this.components = components;
         this.hosts = List.copyOf(hosts);
@@ -52,7 +52,7 @@ public final class Population {
         for (int i = 0; i < sizes.length; i++) {
             addHosts(hosts, profile, i, sizes[i]);
         }
-        return new Population(profile, ComponentFile.read(profile.components()), hosts);
+        return new Population(profile, ComponentTypesFile.read(profile.components()), hosts);
     }
 
     /** As many as are asked for, by largest remainder. */
@@ -145,7 +145,7 @@ public final class Population {
         return profile.connectRate();
     }
 
-    Components components() {
+    ComponentTypes components() {
         return components;
     }
 }

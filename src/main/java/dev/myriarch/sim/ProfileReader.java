@@ -4,7 +4,7 @@ import dev.myriarch.base.GoDuration;
 import dev.myriarch.config.Section;
 import dev.myriarch.config.SettingsFile;
 import dev.myriarch.sim.agent.Behavior;
-import dev.myriarch.sim.agent.Span;
+import dev.myriarch.sim.agent.DurationRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -133,8 +133,8 @@ public final class ProfileReader {
                         .equals("unchanged"));
     }
 
-    private static Span span(Section section, String key, Span fallback) {
-        return section.parsed(key, fallback.toString(), Span::parse, SPAN);
+    private static DurationRange span(Section section, String key, DurationRange fallback) {
+        return section.parsed(key, fallback.toString(), DurationRange::parse, SPAN);
     }
 
     private static double rate(Section section, String key, double fallback) {

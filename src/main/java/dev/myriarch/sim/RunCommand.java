@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.Ending;
 import dev.myriarch.base.GoDuration;
+import dev.myriarch.base.GracefulShutdown;
 import dev.myriarch.base.Secret;
 import java.io.Console;
 import java.io.PrintWriter;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         description = "Connects a fleet of agents that behave like real ones.",
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
-    private final Ending ending;
+    private final GracefulShutdown shutdown;
     private final InstantSource clock = InstantSource.system();
 
     @Mixin private TargetOptions target = new TargetOptions();
@@ -125,15 +125,15 @@ final class RunCommand implements Callable<Integer> {
 
     @Spec private @Nullable CommandSpec spec;
 
-    RunCommand(Ending ending) {
-        this.ending = ending;
+    RunCommand(GracefulShutdown shutdown) {
+        this.shutdown = shutdown;
     }
 
     @Override
     public Integer call() throws Exception {
         LogLevel.set(logLevel);
         Duration limit = limit();
-        Progress.Form form = form();
+        ProgressPrinter.Form form = form();
         Optional<Scenario> story = Optional.ofNullable(scenario).map(Scenario::read);
         Optional<Secret> token = apiToken(story);
         // Before millions of hosts are thought up.
@@ -149,14 +149,15 @@ final class RunCommand implements Callable<Integer> {
                         fakeDownloads,
                         Optional.ofNullable(state),
                         reason -> over.complete(Optional.of(reason)));
-        ending.onSignal(() -> over.complete(Optional.empty()));
+        shutdown.onSignal(() -> over.complete(Optional.empty()));
         List<AutoCloseable> listeners = new ArrayList<>();
         Instant began = clock.instant();
         try (Simulation simulation = Simulation.start(options)) {
             listen(simulation, listeners);
-            Progress progress = new Progress(out(), form, simulation.metrics(), began);
+            ProgressPrinter progress =
+                    new ProgressPrinter(out(), form, simulation.metrics(), began);
             List<String> unmet = new CopyOnWriteArrayList<>();
-            story.map(each -> new Story(each, simulation, options.target(), token))
+            story.map(each -> new ScenarioRunner(each, simulation, options.target(), token))
                     .ifPresent(each ->
                             Thread.startVirtualThread(() -> {
                                 unmet.addAll(runScenario(each));
@@ -178,9 +179,9 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> runScenario(Story story) {
+    private static List<String> runScenario(ScenarioRunner runner) {
         try {
-            return story.run();
+            return runner.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of("the scenario was interrupted");
@@ -209,7 +210,7 @@ final class RunCommand implements Callable<Integer> {
 
     /** Until it is over; returns why it failed. */
     private Optional<String> watch(
-            CompletableFuture<Optional<String>> over, Progress progress, Duration limit)
+            CompletableFuture<Optional<String>> over, ProgressPrinter progress, Duration limit)
             throws InterruptedException, ExecutionException {
         Instant end = limit.isZero() ? Instant.MAX : clock.instant().plus(limit);
         for (Instant now = clock.instant(); now.isBefore(end); now = clock.instant()) {
@@ -238,10 +239,10 @@ final class RunCommand implements Callable<Integer> {
                                         .formatted(duration)));
     }
 
-    private Progress.Form form() {
+    private ProgressPrinter.Form form() {
         return switch (output) {
-            case "json" -> Progress.Form.JSON;
-            case "text" -> isTerminal() ? Progress.Form.LIVE : Progress.Form.TEXT;
+            case "json" -> ProgressPrinter.Form.JSON;
+            case "text" -> isTerminal() ? ProgressPrinter.Form.LIVE : ProgressPrinter.Form.TEXT;
             default ->
                     throw new SimException("--output %s: must be text or json".formatted(output));
         };

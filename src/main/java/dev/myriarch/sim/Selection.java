@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.sim.agent.Dice;
 import dev.myriarch.sim.agent.Host;
+import dev.myriarch.sim.agent.SeededRandom;
 import java.util.Set;
 
 /**
@@ -21,11 +21,11 @@ record Selection(Set<String> hostnames, Set<String> groups, Set<String> sites, d
         sites = Set.copyOf(sites);
     }
 
-    boolean matches(Host host, Dice dice) {
+    boolean matches(Host host, SeededRandom seededRandom) {
         return matches(hostnames, host.name())
                 && matches(groups, host.group().name())
                 && matches(sites, host.site().id())
-                && dice.roll(host.uid(), "selected") < share;
+                && seededRandom.roll(host.uid(), "selected") < share;
     }
 
     private static boolean matches(Set<String> wanted, String name) {

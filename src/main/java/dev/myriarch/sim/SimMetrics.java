@@ -2,7 +2,7 @@ package dev.myriarch.sim;
 
 import dev.myriarch.metrics.Counter;
 import dev.myriarch.metrics.MetricRegistry;
-import dev.myriarch.sim.agent.Effect;
+import dev.myriarch.sim.agent.SimEffect;
 import dev.myriarch.sim.agent.SimulatedAgent;
 import dev.myriarch.sim.agent.Updater;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,7 +23,7 @@ final class SimMetrics {
     private final LongAdder failed = new LongAdder();
     private final LongAdder restarts = new LongAdder();
     private final LongAdder connectFailures = new LongAdder();
-    private final AnswerTimes answers = new AnswerTimes();
+    private final LatencyHistogram latencies = new LatencyHistogram();
 
     SimMetrics() {
         counter("agents_total", "Simulated agents.", agents);
@@ -49,8 +49,8 @@ final class SimMetrics {
         return registry;
     }
 
-    AnswerTimes answers() {
-        return answers;
+    LatencyHistogram latencies() {
+        return latencies;
     }
 
     void played(int more) {
@@ -81,7 +81,7 @@ final class SimMetrics {
         connectFailures.increment();
     }
 
-    void count(Effect.Event event) {
+    void count(SimEffect.Event event) {
         switch (event) {
             case CONFIG_APPLIED -> applied.increment();
             case CONFIG_FAILED -> failed.increment();

@@ -2,7 +2,7 @@ package dev.myriarch.sim;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.metrics.MetricRegistry;
-import dev.myriarch.sim.agent.Memory;
+import dev.myriarch.sim.agent.SupervisorStorage;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -17,22 +17,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** A fleet of agents that are played against one server, until it is closed. Thread-safe. */
-public final class Simulation implements Stage, AutoCloseable {
+public final class Simulation implements DriverContext, AutoCloseable {
     /** For one agent; a thousand may take a second more. */
     private static final Duration GOODBYE = Duration.ofSeconds(2);
 
     private static final Duration RUSH = Duration.ofSeconds(5);
 
     private final InstantSource clock = InstantSource.system();
-    private final Alarms scheduler = new Alarms(clock);
+    private final SimScheduler scheduler = new SimScheduler(clock);
     private final SimMetrics metrics = new SimMetrics();
-    private final Notices connectionLog;
-    private final Wire.Dialer dialer;
+    private final ConnectionEventLog connectionLog;
+    private final SimConnection.Dialer dialer;
     private final Downloads downloads;
-    private final Turns turns;
-    private final Cast cast;
-    private final List<PlayedHost> hosts;
-    private final Optional<Memories> memories;
+    private final ConnectRateLimiter connectLimiter;
+    private final HostFactory hostFactory;
+    private final List<SimulatedHost> hosts;
+    private final Optional<StateFileWriter> memories;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Starts to connect and returns at once. */
@@ -48,27 +48,27 @@ public final class Simulation implements Stage, AutoCloseable {
 
     private Simulation(SimOptions options) {
         Population population = options.population();
-        connectionLog = new Notices(clock, options.hopeless());
+        connectionLog = new ConnectionEventLog(clock, options.hopeless());
         // Each host may have an updater and be copied.
         dialer = options.target().dialer(3 * population.hosts().size());
         downloads = new Downloads(options.target().tls(), options.fakeDownloads());
-        turns = new Turns(population.connectRate(), clock, scheduler::set);
-        cast = new Cast(this, options);
+        connectLimiter = new ConnectRateLimiter(population.connectRate(), clock, scheduler::set);
+        hostFactory = new HostFactory(this, options);
         Optional<StateFile> state = options.state().map(StateFile::new);
-        Map<UUID, Memory> remembered = state.map(StateFile::read).orElse(Map.of());
-        hosts = cast.create(population.hosts(), remembered);
-        memories = state.map(file -> new Memories(file, hosts));
+        Map<UUID, SupervisorStorage> remembered = state.map(StateFile::read).orElse(Map.of());
+        hosts = hostFactory.create(population.hosts(), remembered);
+        memories = state.map(file -> new StateFileWriter(file, hosts));
     }
 
-    private Stream<Player> drivers() {
+    private Stream<AgentDriver> drivers() {
         return hosts.stream()
                 .flatMap(host -> Stream.concat(Stream.of(host.driver()), host.updater().stream()));
     }
 
-    private void keep(Memories all) {
+    private void keep(StateFileWriter all) {
         all.write();
         if (!closed.get()) {
-            scheduler.set(clock.instant().plus(Memories.INTERVAL), () -> keep(all));
+            scheduler.set(clock.instant().plus(StateFileWriter.INTERVAL), () -> keep(all));
         }
     }
 
@@ -78,12 +78,12 @@ public final class Simulation implements Stage, AutoCloseable {
     }
 
     @Override
-    public Alarms scheduler() {
+    public SimScheduler scheduler() {
         return scheduler;
     }
 
     @Override
-    public Wire.Dialer dialer() {
+    public SimConnection.Dialer dialer() {
         return dialer;
     }
 
@@ -93,7 +93,7 @@ public final class Simulation implements Stage, AutoCloseable {
     }
 
     @Override
-    public Notices connectionLog() {
+    public ConnectionEventLog connectionLog() {
         return connectionLog;
     }
 
@@ -108,17 +108,18 @@ public final class Simulation implements Stage, AutoCloseable {
     }
 
     @Override
-    public void connectAfter(Player driver, Duration delay) {
-        scheduler.set(clock.instant().plus(delay), () -> turns.take(() -> connect(driver)));
+    public void connectAfter(AgentDriver driver, Duration delay) {
+        scheduler.set(
+                clock.instant().plus(delay), () -> connectLimiter.take(() -> connect(driver)));
     }
 
-    private void connect(Player driver) {
+    private void connect(AgentDriver driver) {
         if (!closed.get()) {
             driver.connect();
         }
     }
 
-    List<PlayedHost> hosts() {
+    List<SimulatedHost> hosts() {
         return hosts;
     }
 
@@ -143,20 +144,22 @@ public final class Simulation implements Stage, AutoCloseable {
         return !selected(selection).isEmpty();
     }
 
-    private List<PlayedHost> selected(Selection selection) {
-        return hosts.stream().filter(host -> selection.matches(host.host(), cast.dice())).toList();
+    private List<SimulatedHost> selected(Selection selection) {
+        return hosts.stream()
+                .filter(host -> selection.matches(host.host(), hostFactory.seededRandom()))
+                .toList();
     }
 
     /** Replaces collectors from outside, as somebody's script does; returns how many. */
     int upgrade(Selection selection, String version) {
-        List<PlayedHost> chosen = selected(selection);
+        List<SimulatedHost> chosen = selected(selection);
         chosen.forEach(host -> host.upgrade(version));
         return chosen.size();
     }
 
     /** Gives hosts, by instance UID, a collector version unless they have it already. */
     public void install(Map<UUID, String> versions) {
-        for (PlayedHost host : hosts) {
+        for (SimulatedHost host : hosts) {
             String version = versions.get(host.host().uid());
             if (version != null && !version.equals(host.version())) {
                 host.upgrade(version);
@@ -166,20 +169,20 @@ public final class Simulation implements Stage, AutoCloseable {
 
     /** From now on so many a second try to connect, whatever the profile says. */
     void connectRate(double perSecond) {
-        turns.rate(perSecond);
+        connectLimiter.rate(perSecond);
     }
 
     /** Lets something go wrong; returns on how many hosts. */
     int fault(Selection selection, Fault fault) {
-        List<PlayedHost> chosen = selected(selection);
+        List<SimulatedHost> chosen = selected(selection);
         if (fault.kind() == Fault.Kind.STORM) {
-            turns.rush(clock.instant().plus(RUSH));
+            connectLimiter.rush(clock.instant().plus(RUSH));
         }
         chosen.forEach(host -> play(host, fault));
         return chosen.size();
     }
 
-    private void play(PlayedHost host, Fault fault) {
+    private void play(SimulatedHost host, Fault fault) {
         switch (fault.kind()) {
             case CUT -> host.cut(fault.duration());
             case STORM -> host.cut(Duration.ZERO);
@@ -187,7 +190,7 @@ public final class Simulation implements Stage, AutoCloseable {
             case UNHEALTHY -> host.trouble(fault.duration());
             case REVERT -> host.revert();
             case CLONE -> {
-                Player copy = cast.copy(host.host());
+                AgentDriver copy = hostFactory.copy(host.host());
                 connectAfter(copy, Duration.ZERO);
                 scheduler.set(clock.instant().plus(fault.duration()), copy::retire);
             }
@@ -204,8 +207,8 @@ public final class Simulation implements Stage, AutoCloseable {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        memories.ifPresent(Memories::write);
-        List<Player> all = drivers().toList();
+        memories.ifPresent(StateFileWriter::write);
+        List<AgentDriver> all = drivers().toList();
         Duration patience = GOODBYE.plusMillis(all.size());
         CountDownLatch goodbyes = new CountDownLatch(all.size());
         all.forEach(driver ->

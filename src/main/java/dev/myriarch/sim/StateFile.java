@@ -6,8 +6,8 @@ import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonException;
 import dev.myriarch.json.JsonLimits;
 import dev.myriarch.opamp.proto.RemoteConfigStatuses;
-import dev.myriarch.sim.agent.Memory;
 import dev.myriarch.sim.agent.RemoteConfig;
+import dev.myriarch.sim.agent.SupervisorStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ final class StateFile {
     }
 
     /** By instance UID; nothing when there is no file, or none that can be read. */
-    Map<UUID, Memory> read() {
+    Map<UUID, SupervisorStorage> read() {
         if (!Files.exists(path)) {
             return Map.of();
         }
@@ -50,7 +50,7 @@ final class StateFile {
         }
     }
 
-    private static Map<UUID, Memory> decode(Value root) {
+    private static Map<UUID, SupervisorStorage> decode(Value root) {
         Map<String, RemoteConfig> configs = new HashMap<>();
         root.at("configurations")
                 .entriesOrEmpty()
@@ -59,7 +59,7 @@ final class StateFile {
                                 hash,
                                 new RemoteConfig(
                                         ByteString.copyFrom(HEX.parseHex(hash)), text(body))));
-        Map<UUID, Memory> memories = new HashMap<>();
+        Map<UUID, SupervisorStorage> memories = new HashMap<>();
         root.at("hosts")
                 .entriesOrEmpty()
                 .forEach((uid, host) -> {
@@ -67,7 +67,7 @@ final class StateFile {
                     if (config != null) {
                         memories.put(
                                 UUID.fromString(uid),
-                                new Memory(
+                                new SupervisorStorage(
                                         config,
                                         RemoteConfigStatuses.valueOf(text(host, "status")),
                                         text(host, "error"),
@@ -88,7 +88,7 @@ final class StateFile {
     }
 
     /** Replaces the file in one step. */
-    void write(Map<UUID, Memory> memories) throws IOException {
+    void write(Map<UUID, SupervisorStorage> memories) throws IOException {
         Map<String, Value> configs = new LinkedHashMap<>();
         Map<String, Value> hosts = new LinkedHashMap<>();
         memories.forEach((uid, memory) -> {

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
 public record Target(URI url, Optional<Secret> token, SSLContext tls) {
     /** Takes any certificate. */
     public static Target withoutVerification(URI url, Secret token) {
-        return new Target(url, Optional.of(token), AnyCertificate.context());
+        return new Target(url, Optional.of(token), InsecureTrustManager.context());
     }
 
     /** Scheme, host and port, as updaters report it. */
@@ -40,7 +40,7 @@ public record Target(URI url, Optional<Secret> token, SSLContext tls) {
     /**
      * @param connections that are open at the same time at most
      */
-    Wire.Dialer dialer(int connections) {
+    SimConnection.Dialer dialer(int connections) {
         return polls()
                 ? new HttpDialer(url, headers(), tls)
                 : new WebSocketDialer(url, headers(), tls, connections);

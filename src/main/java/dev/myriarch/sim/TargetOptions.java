@@ -78,7 +78,7 @@ final class TargetOptions {
 
     private SSLContext tls() {
         if (anyCertificate) {
-            return AnyCertificate.context();
+            return InsecureTrustManager.context();
         }
         try {
             return authorities == null ? SSLContext.getDefault() : TlsContexts.client(authorities);

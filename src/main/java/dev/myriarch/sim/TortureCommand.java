@@ -99,7 +99,7 @@ final class TortureCommand implements Callable<Integer> {
         try {
             OptionalInt refusal = Torture.refusal(server);
             if (refusal.isPresent()) {
-                throw new SimException(Notices.refusal(refusal.getAsInt()));
+                throw new SimException(ConnectionEventLog.refusal(refusal.getAsInt()));
             }
         } catch (IOException nobody) {
             throw new SimException(

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
  * OpAMP over WebSocket. A message has a header, a varint that is 0 (OpAMP specification, "WebSocket
  * Message Format").
  */
-final class WebSocketDialer implements Wire.Dialer {
+final class WebSocketDialer implements SimConnection.Dialer {
     private static final int LARGEST_MESSAGE = 64 << 20;
 
     /** Heartbeats of the agents show that the server is there, so the client sends no pings. */
@@ -46,13 +46,14 @@ final class WebSocketDialer implements Wire.Dialer {
     }
 
     @Override
-    public Wire.Attempt dial(Wire.Listener listener) {
+    public SimConnection.Attempt dial(SimConnection.Listener listener) {
         return switch (client.connect(server, headers, OPTIONS, new Handler(listener))) {
             case WebSocketClient.Result.Opened(WebSocket socket) ->
-                    new Wire.Attempt.Opened(new Line(socket));
+                    new SimConnection.Attempt.Opened(new Line(socket));
             case WebSocketClient.Result.Refused(int status, var retryAfter) ->
-                    new Wire.Attempt.Refused(status, retryAfter);
-            case WebSocketClient.Result.Failed(String reason) -> new Wire.Attempt.Failed(reason);
+                    new SimConnection.Attempt.Refused(status, retryAfter);
+            case WebSocketClient.Result.Failed(String reason) ->
+                    new SimConnection.Attempt.Failed(reason);
         };
     }
 
@@ -61,7 +62,7 @@ final class WebSocketDialer implements Wire.Dialer {
         client.close(limit);
     }
 
-    private record Line(WebSocket socket) implements Wire {
+    private record Line(WebSocket socket) implements SimConnection {
         @Override
         public void send(byte[] message) throws IOException {
             byte[] framed = new byte[1 + message.length];
@@ -80,7 +81,7 @@ final class WebSocketDialer implements Wire.Dialer {
         }
     }
 
-    private record Handler(Wire.Listener listener) implements WebSocketHandler {
+    private record Handler(SimConnection.Listener listener) implements WebSocketHandler {
         @Override
         public void opened(WebSocket socket) {
             // The answer to the connection attempt says so already.

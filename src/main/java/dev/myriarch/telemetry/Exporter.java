@@ -1,8 +1,8 @@
 package dev.myriarch.telemetry;
 
+import dev.myriarch.base.CriticalThread;
 import dev.myriarch.base.FailureLog;
 import dev.myriarch.base.Tracer;
-import dev.myriarch.base.Vital;
 import dev.myriarch.metrics.MetricRegistry;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.telemetry.ExportCounts.Result;
@@ -32,7 +32,7 @@ public final class Exporter implements AutoCloseable {
     private final Settings settings;
     private final MetricRegistry metrics;
     private final ExportCounts counts;
-    private final Delivery delivery;
+    private final RetryingSender sender;
 
     /** Of this machine, as in the log; what others tell is compared with it. */
     private final InstantSource clock = InstantSource.system();
@@ -40,7 +40,7 @@ public final class Exporter implements AutoCloseable {
     private final FailureLog failures =
             new FailureLog(System.getLogger("dev.myriarch.telemetry"), clock);
 
-    private final Map<Signal, Backlog> backlogs = new EnumMap<>(Signal.class);
+    private final Map<Signal, ExportQueue> backlogs = new EnumMap<>(Signal.class);
     private final List<Thread> threads = new ArrayList<>();
 
     /** At zero, what waits is sent and the threads end. */
@@ -76,8 +76,8 @@ public final class Exporter implements AutoCloseable {
         this.settings = settings;
         this.metrics = metrics;
         this.counts = counts;
-        this.delivery =
-                new Delivery(
+        this.sender =
+                new RetryingSender(
                         new Receiver(http, settings.endpoint(), settings.headers()),
                         resource,
                         counts,
@@ -85,9 +85,9 @@ public final class Exporter implements AutoCloseable {
         for (Signal signal : settings.signals()) {
             counts.begin(signal);
             if (signal != Signal.METRICS) {
-                Backlog backlog = new Backlog(settings.delay());
-                backlogs.put(signal, backlog);
-                counts.watch(signal, backlog::size);
+                ExportQueue queue = new ExportQueue(settings.delay());
+                backlogs.put(signal, queue);
+                counts.watch(signal, queue::size);
             }
         }
     }
@@ -97,8 +97,8 @@ public final class Exporter implements AutoCloseable {
         if (settings.signals().contains(Signal.METRICS)) {
             threads.add(start(Signal.METRICS, this::sendMetrics));
         }
-        backlogs.forEach((signal, backlog) ->
-                threads.add(start(signal, () -> sendWaiting(signal, backlog))));
+        backlogs.forEach(
+                (signal, queue) -> threads.add(start(signal, () -> sendWaiting(signal, queue))));
     }
 
     /** One round of a thread; false when it was the last one. */
@@ -122,7 +122,7 @@ public final class Exporter implements AutoCloseable {
         try {
             return round.run();
         } catch (RuntimeException | Error e) {
-            Vital.survive(e);
+            CriticalThread.survive(e);
             failures.warn(signal.text(), "could not be sent over OTLP", e);
             return closing.getCount() > 0;
         }
@@ -131,16 +131,16 @@ public final class Exporter implements AutoCloseable {
     private boolean sendMetrics() throws InterruptedException {
         boolean isLast = closing.await(settings.metricInterval().toNanos(), TimeUnit.NANOSECONDS);
         Instant since = Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
-        delivery.deliver(
+        sender.deliver(
                 Signal.METRICS, new MetricRecords(since, clock.instant()).of(metrics.read()));
         return !isLast;
     }
 
-    private boolean sendWaiting(Signal signal, Backlog backlog) throws InterruptedException {
+    private boolean sendWaiting(Signal signal, ExportQueue queue) throws InterruptedException {
         boolean isClosing = closing.getCount() == 0;
-        List<byte[]> batch = backlog.take();
+        List<byte[]> batch = queue.take();
         if (!batch.isEmpty()) {
-            delivery.deliver(signal, batch);
+            sender.deliver(signal, batch);
         }
         return !isClosing || !batch.isEmpty();
     }
@@ -160,8 +160,8 @@ public final class Exporter implements AutoCloseable {
     }
 
     private void add(Signal signal, byte[] item) {
-        Backlog backlog = backlogs.get(signal);
-        if (backlog == null || !backlog.add(item)) {
+        ExportQueue queue = backlogs.get(signal);
+        if (queue == null || !queue.add(item)) {
             counts.add(signal, Result.DROPPED, 1);
         }
     }
@@ -169,7 +169,7 @@ public final class Exporter implements AutoCloseable {
     /** Sends what waits, and the metrics once more, for a few seconds at most. */
     @Override
     public void close() {
-        backlogs.values().forEach(Backlog::close);
+        backlogs.values().forEach(ExportQueue::close);
         closing.countDown();
         long deadline = System.nanoTime() + LAST.toNanos();
         for (Thread thread : threads) {

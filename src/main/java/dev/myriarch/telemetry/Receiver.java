@@ -3,10 +3,10 @@ package dev.myriarch.telemetry;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dev.myriarch.base.MyriarchException;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.outbound.OutboundException;
+import dev.myriarch.outbound.OutboundResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -89,14 +89,14 @@ final class Receiver {
     }
 
     /** Which statuses are worth another try is a rule of the protocol. */
-    private Answer answer(HttpAnswer answer) {
-        String reason = "%s answered %d".formatted(endpoint.getHost(), answer.status());
-        return switch (answer.status()) {
-            case 200 -> new Answer.Taken(refused(answer.body()));
+    private Answer answer(OutboundResponse response) {
+        String reason = "%s answered %d".formatted(endpoint.getHost(), response.status());
+        return switch (response.status()) {
+            case 200 -> new Answer.Taken(refused(response.body()));
             case 429, 502, 503, 504 ->
                     new Answer.Busy(
                             reason,
-                            answer.header("Retry-After")
+                            response.header("Retry-After")
                                     .filter(text -> text.matches("[0-9]{1,9}"))
                                     .map(text -> Duration.ofSeconds(Long.parseLong(text))));
             case 401, 403 -> new Answer.Refused(reason + ": look at telemetry.otlp.headersFile");

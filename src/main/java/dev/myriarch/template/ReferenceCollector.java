@@ -18,10 +18,10 @@ final class ReferenceCollector {
 
     private ReferenceCollector() {}
 
-    static References collect(List<Node> nodes) {
+    static TemplateReferences collect(List<Node> nodes) {
         ReferenceCollector collector = new ReferenceCollector();
         collector.walk(nodes, true);
-        return new References(
+        return new TemplateReferences(
                 collector.parameters,
                 collector.anyParameter,
                 collector.attributes,

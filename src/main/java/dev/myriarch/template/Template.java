@@ -16,7 +16,7 @@ public final class Template {
 
     private final List<Node> nodes;
     private final Optional<Expression.Pipeline> whole;
-    private final References references;
+    private final TemplateReferences references;
 
     private Template(List<Node> nodes, Optional<Expression.Pipeline> whole) {
         this.nodes = nodes;
@@ -89,7 +89,7 @@ public final class Template {
     }
 
     /** Everything that can be told about what the template reads without evaluating it. */
-    public References references() {
+    public TemplateReferences references() {
         return references;
     }
 

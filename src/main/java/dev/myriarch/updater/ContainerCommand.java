@@ -1,11 +1,11 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.Ending;
+import dev.myriarch.base.GracefulShutdown;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.config.ConfigException;
 import dev.myriarch.config.Problem;
 import dev.myriarch.config.ProgramSettings;
-import dev.myriarch.files.FolderLock;
+import dev.myriarch.files.DirectoryLock;
 import dev.myriarch.updater.container.ContainerHost;
 import dev.myriarch.updater.container.ContainerInstaller;
 import dev.myriarch.updater.host.ProgramVersion;
@@ -32,23 +32,23 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true)
 final class ContainerCommand implements Callable<Integer> {
     @Mixin private final SettingsOption settings = new SettingsOption();
-    private final Ending ending;
+    private final GracefulShutdown shutdown;
 
     /** Nothing before it is there asks for it. */
     private final AtomicReference<HostAgent> agent = new AtomicReference<>();
 
-    ContainerCommand(Ending ending) {
-        this.ending = ending;
+    ContainerCommand(GracefulShutdown shutdown) {
+        this.shutdown = shutdown;
     }
 
     @Override
     public Integer call() throws IOException {
         ProgramSettings.Loaded<UpdaterSettings> loaded = settings.load();
-        RunCommand.warn(loaded);
+        UpdaterRunCommand.warn(loaded);
         ContainerRules rules = loaded.settings().container();
         Path program = rules.seedBinary().orElseThrow(ContainerCommand::incomplete);
         Optional<SemanticVersion> version = ProgramVersion.of(program);
-        try (FolderLock _ = HostInstallation.claim(loaded.settings().update().place());
+        try (DirectoryLock _ = HostInstallation.claim(loaded.settings().update().place());
                 ContainerHost host =
                         ContainerHost.open(
                                 loaded.settings(),
@@ -67,12 +67,12 @@ final class ContainerCommand implements Callable<Integer> {
                             new ContainerInstaller.Image(rules, program, version),
                             host::giveUp);
             HostAgent running =
-                    RunCommand.agent(
+                    UpdaterRunCommand.agent(
                             loaded.settings(),
                             installer,
                             Optional.of(version.map(SemanticVersion::toString).orElse("")));
             agent.set(running);
-            ending.onSignal(running::stop);
+            shutdown.onSignal(running::stop);
             running.run();
             return host.hasGivenUp() ? 1 : 0;
         }

@@ -1,8 +1,8 @@
 package dev.myriarch.updater;
 
 import dev.myriarch.base.Sha256;
-import dev.myriarch.files.Trees;
-import dev.myriarch.files.WholeFile;
+import dev.myriarch.files.AtomicFile;
+import dev.myriarch.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class FetchTrustedRootCommand implements Callable<Integer> {
         Path folder = cache == null ? Files.createTempDirectory("myriarch-tuf") : cache;
         try {
             byte[] root = tuf.repository(folder).fetch(InstantSource.system().instant());
-            WholeFile.write(output, root);
+            AtomicFile.write(output, root);
             Objects.requireNonNull(spec)
                     .commandLine()
                     .getOut()
@@ -54,7 +54,7 @@ final class FetchTrustedRootCommand implements Callable<Integer> {
             return 0;
         } finally {
             if (cache == null) {
-                Trees.delete(folder);
+                FileTrees.delete(folder);
             }
         }
     }

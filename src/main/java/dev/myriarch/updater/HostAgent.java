@@ -4,13 +4,13 @@ import dev.myriarch.config.ConfigException;
 import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.updater.agent.AgentDecider;
-import dev.myriarch.updater.agent.AgentState;
-import dev.myriarch.updater.agent.Effect;
 import dev.myriarch.updater.agent.Event;
 import dev.myriarch.updater.agent.HostFacts;
-import dev.myriarch.updater.agent.Memory;
+import dev.myriarch.updater.agent.PersistentState;
+import dev.myriarch.updater.agent.UpdaterEffect;
+import dev.myriarch.updater.agent.UpdaterState;
 import dev.myriarch.updater.install.Installer;
-import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.install.Progress;
 import dev.myriarch.updater.settings.ServerAccess;
 import java.io.IOException;
@@ -48,11 +48,11 @@ final class HostAgent {
     private final Semaphore room = new Semaphore(4);
 
     /** Other threads may look at it. */
-    private volatile AgentState state;
+    private volatile UpdaterState state;
 
     private volatile long aliveAt = System.nanoTime();
     private Instant wakeAt = Instant.EPOCH;
-    private @Nullable ServerLine line;
+    private @Nullable OpampClient connection;
     private long dialed;
     private boolean stopping;
     private boolean hasWorked;
@@ -73,8 +73,8 @@ final class HostAgent {
         this.clock = clock;
         connectionLog = new ConnectionLog(server.origin(), folder, clock);
         Instant now = clock.instant();
-        Memory memory = folder.memory(now);
-        state = AgentState.starting(memory, host.get(), installer.state(), now);
+        PersistentState memory = folder.memory(now);
+        state = UpdaterState.starting(memory, host.get(), installer.state(), now);
     }
 
     /** Returns after {@link #stop}, when the installer has left the host whole. */
@@ -148,22 +148,22 @@ final class HostAgent {
         decision.effects().forEach(this::carryOut);
     }
 
-    private void carryOut(Effect effect) {
+    private void carryOut(UpdaterEffect effect) {
         switch (effect) {
-            case Effect.Dial() -> dial();
-            case Effect.Send(AgentToServer message) -> send(message);
-            case Effect.HangUp() -> hangUp();
-            case Effect.Remember(Memory memory) -> remember(memory);
-            case Effect.Install(PackageOffer offer) ->
+            case UpdaterEffect.Dial() -> dial();
+            case UpdaterEffect.Send(AgentToServer message) -> send(message);
+            case UpdaterEffect.HangUp() -> hangUp();
+            case UpdaterEffect.Remember(PersistentState memory) -> remember(memory);
+            case UpdaterEffect.Install(OfferedPackage offer) ->
                     work(heard -> installer.install(offer, heard));
-            case Effect.Cancel() -> installer.cancel();
-            case Effect.Note(String text) ->
+            case UpdaterEffect.Cancel() -> installer.cancel();
+            case UpdaterEffect.Note(String text) ->
                     LOG.log(System.Logger.Level.INFO, ConnectionLog.printable(text));
         }
     }
 
     /** A full disk must not end what could repair the host. */
-    private void remember(Memory memory) {
+    private void remember(PersistentState memory) {
         try {
             folder.remember(memory);
         } catch (ConfigException full) {
@@ -197,8 +197,8 @@ final class HostAgent {
         Thread.ofVirtual()
                 .name("updater-dial")
                 .start(() -> {
-                    ServerLine.Attempt attempt =
-                            ServerLine.dial(
+                    OpampClient.Attempt attempt =
+                            OpampClient.dial(
                                     server,
                                     message -> received(number, message),
                                     reason -> tasks.add(() -> lost(number, reason)));
@@ -206,18 +206,18 @@ final class HostAgent {
                 });
     }
 
-    private void dialed(long number, ServerLine.Attempt attempt) {
+    private void dialed(long number, OpampClient.Attempt attempt) {
         switch (attempt) {
-            case ServerLine.Attempt.Opened(ServerLine opened) -> {
+            case OpampClient.Attempt.Opened(OpampClient opened) -> {
                 if (number != dialed || stopping) {
                     close(opened);
                     return;
                 }
-                line = opened;
+                connection = opened;
                 connectionLog.opened();
                 take(new Event.Connected());
             }
-            case ServerLine.Attempt.Futile(String reason, Optional<Duration> retryAfter) -> {
+            case OpampClient.Attempt.Futile(String reason, Optional<Duration> retryAfter) -> {
                 if (number == dialed) {
                     connectionLog.failed(reason);
                     take(new Event.Disconnected(retryAfter, chance()));
@@ -249,7 +249,7 @@ final class HostAgent {
     }
 
     private void send(AgentToServer message) {
-        ServerLine open = line;
+        OpampClient open = connection;
         if (open != null) {
             try {
                 open.send(message);
@@ -263,15 +263,15 @@ final class HostAgent {
     private void hangUp() {
         // What the connection still says is not heard any more.
         dialed++;
-        ServerLine open = line;
-        line = null;
+        OpampClient open = connection;
+        connection = null;
         if (open != null) {
             close(open);
         }
     }
 
     /** Waits for the server's part of the good-bye, so not here, but before the process ends. */
-    private void close(ServerLine open) {
+    private void close(OpampClient open) {
         if (stopping) {
             open.close();
         } else {

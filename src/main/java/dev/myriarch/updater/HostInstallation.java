@@ -2,7 +2,7 @@ package dev.myriarch.updater;
 
 import dev.myriarch.config.ConfigException;
 import dev.myriarch.config.Problem;
-import dev.myriarch.files.FolderLock;
+import dev.myriarch.files.DirectoryLock;
 import dev.myriarch.http.TlsContexts;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.outbound.HttpOptions;
@@ -11,10 +11,10 @@ import dev.myriarch.updater.disk.RealDisk;
 import dev.myriarch.updater.host.ChildPreparation;
 import dev.myriarch.updater.host.Preparer;
 import dev.myriarch.updater.host.ServiceHealth;
-import dev.myriarch.updater.install.Host;
+import dev.myriarch.updater.install.CollectorPreparation;
 import dev.myriarch.updater.install.HostInstaller;
 import dev.myriarch.updater.install.HostService;
-import dev.myriarch.updater.install.Preparation;
+import dev.myriarch.updater.install.InstallContext;
 import dev.myriarch.updater.install.Versions;
 import dev.myriarch.updater.settings.ServerAccess;
 import dev.myriarch.updater.settings.UpdateRules;
@@ -37,7 +37,7 @@ final class HostInstallation {
         return new Versions(
                 new RealDisk(),
                 place.installDir(),
-                place.binary() + (Platform.IS_WINDOWS ? ".exe" : ""),
+                place.binary() + (UpdaterRuntime.IS_WINDOWS ? ".exe" : ""),
                 place.activation());
     }
 
@@ -48,11 +48,11 @@ final class HostInstallation {
      * @return nothing where files cannot be locked
      * @throws ConfigException when another updater has them
      */
-    static @Nullable FolderLock claim(UpdateRules.Place place) {
+    static @Nullable DirectoryLock claim(UpdateRules.Place place) {
         Path folder = place.installDir();
-        Optional<FolderLock> lock;
+        Optional<DirectoryLock> lock;
         try {
-            lock = FolderLock.tryLock(Files.createDirectories(folder));
+            lock = DirectoryLock.tryLock(Files.createDirectories(folder));
         } catch (IOException e) {
             // A full disk must not end what could repair the host.
             LOG.log(
@@ -81,7 +81,7 @@ final class HostInstallation {
             throws IOException {
         UpdateRules rules = settings.update();
         return HostInstaller.open(
-                new Host(
+                new InstallContext(
                         rules,
                         settings.stateDir(),
                         new RealDisk(),
@@ -96,13 +96,13 @@ final class HostInstallation {
                                                         .http())
                                         .problem(),
                         new ChildPreparation(
-                                Platform.ownCommand(
+                                UpdaterRuntime.ownCommand(
                                         List.of("prepare", "--config", file.toString()))),
                         InstantSource.system()));
     }
 
     /** What the child does. */
-    static Preparation preparer(UpdaterSettings settings) {
+    static CollectorPreparation preparer(UpdaterSettings settings) {
         return new Preparer(
                 settings.update(),
                 settings.stateDir().resolve("spool"),

@@ -2,7 +2,7 @@ package dev.myriarch.updater;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.updater.agent.HostFacts;
-import dev.myriarch.updater.host.Idle;
+import dev.myriarch.updater.host.IdleTimeout;
 import dev.myriarch.yaml.YamlException;
 import dev.myriarch.yaml.YamlLimits;
 import dev.myriarch.yaml.YamlNode.MappingNode;
@@ -83,7 +83,7 @@ final class HostView {
     /** The file is not there before the first start of the supervisor. */
     private Optional<String> collectorUid() {
         try {
-            return YamlReader.read(new Idle(PATIENCE).run(this::readState), LIMITS).stream()
+            return YamlReader.read(new IdleTimeout(PATIENCE).run(this::readState), LIMITS).stream()
                     .filter(MappingNode.class::isInstance)
                     .map(MappingNode.class::cast)
                     .flatMap(root -> root.get("instance_id").stream())

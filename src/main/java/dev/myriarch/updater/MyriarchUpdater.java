@@ -1,8 +1,8 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.Ending;
+import dev.myriarch.base.GracefulShutdown;
 import dev.myriarch.config.ConfigException;
-import dev.myriarch.updater.install.Reasons;
+import dev.myriarch.updater.install.IoErrors;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -34,16 +34,16 @@ public final class MyriarchUpdater {
 
     public static void main(String[] args) {
         // One line for each message; systemd adds the time, and Windows does not.
-        String format = (Platform.IS_WINDOWS ? "%1$tFT%1$tT%1$tz " : "") + "%4$s %5$s%6$s%n";
+        String format = (UpdaterRuntime.IS_WINDOWS ? "%1$tFT%1$tT%1$tz " : "") + "%4$s %5$s%6$s%n";
         System.setProperty("jdk.system.logger.format", format);
         System.setProperty("java.util.logging.SimpleFormatter.format", format);
-        Ending ending = new Ending(LONGEST_STOP);
-        if (Platform.IS_WINDOWS && isService(args) && isServed(Path.of(args[2]))) {
-            ending.exit(0);
+        GracefulShutdown shutdown = new GracefulShutdown(LONGEST_STOP);
+        if (UpdaterRuntime.IS_WINDOWS && isService(args) && isServed(Path.of(args[2]))) {
+            shutdown.exit(0);
         }
-        int exitCode = commandLine(ending).execute(args);
+        int exitCode = commandLine(shutdown).execute(args);
         System.out.flush();
-        ending.exit(exitCode);
+        shutdown.exit(exitCode);
     }
 
     /** The arguments with which install-windows.ps1 registers the service. */
@@ -68,7 +68,7 @@ public final class MyriarchUpdater {
 
     private static int serve(Path settings, Consumer<Runnable> onStop) {
         try {
-            RunCommand.run(settings, onStop);
+            UpdaterRunCommand.run(settings, onStop);
             return 0;
         } catch (ConfigException | IOException problem) {
             System.err.println(errorLine(problem));
@@ -79,20 +79,20 @@ public final class MyriarchUpdater {
     private static String errorLine(Exception problem) {
         return "myriarch-updater: "
                 + (problem instanceof IOException failure
-                        ? Reasons.of(failure)
+                        ? IoErrors.of(failure)
                         : problem.getMessage());
     }
 
-    static CommandLine commandLine(Ending ending) {
+    static CommandLine commandLine(GracefulShutdown shutdown) {
         return new CommandLine(new MyriarchUpdater())
-                .addSubcommand(new RunCommand(ending))
-                .addSubcommand(new ContainerCommand(ending))
-                .addSubcommand(new RelayCommand(ending))
+                .addSubcommand(new UpdaterRunCommand(shutdown))
+                .addSubcommand(new ContainerCommand(shutdown))
+                .addSubcommand(new RelayCommand(shutdown))
                 .addSubcommand(new PrepareCommand())
                 .addSubcommand(new StatusCommand())
                 .addSubcommand(new VerifyBundleCommand())
                 .addSubcommand(new FetchTrustedRootCommand())
-                .addSubcommand(new ConfigCommand())
+                .addSubcommand(new UpdaterConfigCommand())
                 .addSubcommand(new VersionCommand())
                 .setUsageHelpWidth(WIDTH)
                 .setExecutionExceptionHandler((problem, command, _) -> {

@@ -1,13 +1,13 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.Ending;
+import dev.myriarch.base.GracefulShutdown;
 import dev.myriarch.config.ConfigException;
 import dev.myriarch.config.Problem;
 import dev.myriarch.config.ProgramSettings;
-import dev.myriarch.files.FolderLock;
+import dev.myriarch.files.DirectoryLock;
 import dev.myriarch.updater.agent.HostFacts;
 import dev.myriarch.updater.disk.RealDisk;
-import dev.myriarch.updater.relay.Relay;
+import dev.myriarch.updater.relay.RelayServer;
 import dev.myriarch.updater.settings.RelayRules;
 import dev.myriarch.updater.settings.UpdaterSettings;
 import java.io.IOException;
@@ -30,17 +30,17 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true)
 final class RelayCommand implements Callable<Integer> {
     @Mixin private final SettingsOption settings = new SettingsOption();
-    private final Ending ending;
+    private final GracefulShutdown shutdown;
 
-    RelayCommand(Ending ending) {
-        this.ending = ending;
+    RelayCommand(GracefulShutdown shutdown) {
+        this.shutdown = shutdown;
     }
 
     @Override
     public Integer call() throws IOException {
         ProgramSettings.Loaded<UpdaterSettings> loaded = settings.load();
-        RunCommand.warn(loaded);
-        run(loaded.settings(), ending::onSignal);
+        UpdaterRunCommand.warn(loaded);
+        run(loaded.settings(), shutdown::onSignal);
         return 0;
     }
 
@@ -58,14 +58,14 @@ final class RelayCommand implements Callable<Integer> {
         }
         // An updater with the same settings has files of its own beside it.
         Path folder = Files.createDirectories(settings.stateDir().resolve("relay"));
-        try (FolderLock _ =
-                        FolderLock.tryLock(folder)
+        try (DirectoryLock _ =
+                        DirectoryLock.tryLock(folder)
                                 .orElseThrow(() ->
                                         problem(
                                                 "stateDir",
                                                 "is already in use by a running relay"));
-                Relay relay =
-                        Relay.open(
+                RelayServer relay =
+                        RelayServer.open(
                                 rules,
                                 settings.update().downloads(),
                                 folder,
@@ -83,7 +83,7 @@ final class RelayCommand implements Callable<Integer> {
         }
     }
 
-    private static HostFacts look(UpdaterSettings settings, Relay relay) {
+    private static HostFacts look(UpdaterSettings settings, RelayServer relay) {
         return HostFacts.ofRelay(
                 new HostFacts.Relay(
                         MyriarchUpdater.Version.current(),

@@ -13,7 +13,7 @@ final class SettingsOption {
             description =
                     "Settings, by default ${DEFAULT-VALUE}; MYRIARCH_UPDATER_ variables override"
                             + " them.")
-    private Path file = Platform.settingsFile();
+    private Path file = UpdaterRuntime.settingsFile();
 
     Path file() {
         return file;

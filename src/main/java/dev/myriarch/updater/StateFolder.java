@@ -7,7 +7,7 @@ import dev.myriarch.config.ConfigException;
 import dev.myriarch.config.Problem;
 import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonObject;
-import dev.myriarch.updater.agent.Memory;
+import dev.myriarch.updater.agent.PersistentState;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -35,12 +35,12 @@ final class StateFolder {
     }
 
     /** What the agent remembers; the first time an identity of its own. */
-    Memory memory(Instant now) {
+    PersistentState memory(Instant now) {
         Path file = folder.resolve(AGENT);
         try {
-            return Memory.ofJson(Files.readString(file));
+            return PersistentState.ofJson(Files.readString(file));
         } catch (NoSuchFileException first) {
-            Memory fresh = Memory.first(UuidV7.create(now));
+            PersistentState fresh = PersistentState.first(UuidV7.create(now));
             remember(fresh);
             return fresh;
         } catch (IOException | MyriarchException unusable) {
@@ -51,7 +51,7 @@ final class StateFolder {
         }
     }
 
-    void remember(Memory memory) {
+    void remember(PersistentState memory) {
         try {
             write(AGENT, memory.toJson(), true);
         } catch (IOException e) {

@@ -1,11 +1,11 @@
 package dev.myriarch.updater;
 
 import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.sigstore.BundleVerdict;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
-import dev.myriarch.sigstore.FollowedRoot;
+import dev.myriarch.sigstore.RefreshingTrustedRoot;
 import dev.myriarch.sigstore.TufRepository;
-import dev.myriarch.sigstore.Verdict;
 import dev.myriarch.updater.disk.FileHash;
 import dev.myriarch.updater.settings.IdentityPattern;
 import java.io.IOException;
@@ -99,13 +99,13 @@ final class VerifyBundleCommand implements Callable<Integer> {
         if (problem.isPresent()) {
             throw wrong("--identity-regexp " + problem.get());
         }
-        Verdict verdict =
+        BundleVerdict verdict =
                 verifier()
                         .verify(
                                 digest(),
                                 Files.readAllBytes(Objects.requireNonNull(bundle)),
                                 ExpectedSigner.of(identity, issuer).withTag("v" + release));
-        if (verdict instanceof Verdict.Refused(String reason)) {
+        if (verdict instanceof BundleVerdict.Refused(String reason)) {
             Objects.requireNonNull(spec).commandLine().getErr().println("refused: " + reason);
             return 1;
         }
@@ -132,15 +132,15 @@ final class VerifyBundleCommand implements Callable<Integer> {
             URI mirror =
                     URI.create(
                             server.toString().replaceFirst("/+$", "") + TufRepository.MIRROR_PATH);
-            return new FollowedRoot(
+            return new RefreshingTrustedRoot(
                             tuf.repository(mirror, tufCache),
-                            FollowedRoot.Fallback.BUILT_IN,
+                            RefreshingTrustedRoot.Fallback.BUILT_IN,
                             InstantSource.system())
                     .verifier();
         }
-        return new FollowedRoot(
+        return new RefreshingTrustedRoot(
                         tuf.repository(tufCache),
-                        FollowedRoot.Fallback.NONE,
+                        RefreshingTrustedRoot.Fallback.NONE,
                         InstantSource.system())
                 .verifier();
     }

@@ -1,7 +1,7 @@
 package dev.myriarch.websocket;
 
+import dev.myriarch.http.IdleConnectionHandler;
 import dev.myriarch.http.PeerMemory;
-import dev.myriarch.http.Resting;
 import dev.myriarch.http.UpgradedConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 /**
  * One WebSocket from its opening to its end, on either side. One thread at a time reads and calls
  * the handler. Between two messages, with nothing read ahead, it rests: no thread waits, and {@link
- * QuickAnswers} sees what arrives first.
+ * IdleFrameHandler} sees what arrives first.
  */
-final class WebSocketSession implements WebSocket, Resting {
+final class WebSocketSession implements WebSocket, IdleConnectionHandler {
     private static final System.Logger LOG = System.getLogger("dev.myriarch.websocket");
 
     /**
@@ -34,8 +34,8 @@ final class WebSocketSession implements WebSocket, Resting {
     private final Side side;
     private final WebSocketOptions options;
     private final WebSocketHandler handler;
-    private final SendSide out;
-    private final QuickAnswers quick;
+    private final WebSocketSender out;
+    private final IdleFrameHandler idleFrames;
     private volatile boolean pongDue;
 
     WebSocketSession(
@@ -47,8 +47,8 @@ final class WebSocketSession implements WebSocket, Resting {
         this.side = role.side();
         this.options = options;
         this.handler = handler;
-        out = new SendSide(connection, role.maskKeys(), options);
-        quick = new QuickAnswers(connection, side, options, handler);
+        out = new WebSocketSender(connection, role.maskKeys(), options);
+        idleFrames = new IdleFrameHandler(connection, side, options, handler);
     }
 
     /** The work of a turn before it reads. */
@@ -67,7 +67,7 @@ final class WebSocketSession implements WebSocket, Resting {
     @Override
     public boolean arrived(ByteBuffer arrived, ByteBuffer answers) {
         received();
-        return out.answerNow(() -> quick.answer(arrived, answers));
+        return out.answerNow(() -> idleFrames.answer(arrived, answers));
     }
 
     @Override
@@ -76,10 +76,10 @@ final class WebSocketSession implements WebSocket, Resting {
     }
 
     private void finishAnswers() throws IOException {
-        if (quick.takeUnsent()) {
+        if (idleFrames.takeUnsent()) {
             out.flush();
         }
-        Optional<RuntimeException> failure = quick.takeFailure();
+        Optional<RuntimeException> failure = idleFrames.takeFailure();
         if (failure.isPresent()) {
             throw failure.get();
         }
@@ -118,15 +118,15 @@ final class WebSocketSession implements WebSocket, Resting {
 
     /** Empty when it rests. */
     private Optional<WebSocketHandler.CloseCause> serve(Beginning beginning) {
-        Burst burst = new Burst(this::handOver, options.memory());
-        FrameInput input = new FrameInput(target -> read(target, burst), this::received);
+        MessageBatch batch = new MessageBatch(this::handOver, options.memory());
+        FrameInput input = new FrameInput(target -> read(target, batch), this::received);
         try (MessageReader reader = new MessageReader(input, side, options, System::nanoTime)) {
             beginning.run();
             try {
-                return readAll(input, reader, burst);
+                return readAll(input, reader, batch);
             } finally {
                 // What came before a broken frame counts.
-                burst.handOver();
+                batch.handOver();
             }
         } catch (WebSocketFailure failure) {
             return Optional.of(fail(failure.code(), failure.reason(), input));
@@ -139,17 +139,17 @@ final class WebSocketSession implements WebSocket, Resting {
     }
 
     /** Whole messages don't wait for the rest of the next one. */
-    private int read(ByteBuffer target, Burst burst) throws IOException {
-        if (!burst.isEmpty() && !connection.hasArrived()) {
-            burst.handOver();
+    private int read(ByteBuffer target, MessageBatch batch) throws IOException {
+        if (!batch.isEmpty() && !connection.hasArrived()) {
+            batch.handOver();
         }
         return connection.read(target);
     }
 
     private Optional<WebSocketHandler.CloseCause> readAll(
-            FrameInput input, MessageReader reader, Burst burst) throws IOException {
+            FrameInput input, MessageReader reader, MessageBatch batch) throws IOException {
         while (true) {
-            if (burst.isEmpty()
+            if (batch.isEmpty()
                     && input.isEmpty()
                     && reader.betweenMessages()
                     && connection.rest(this)) {
@@ -157,7 +157,7 @@ final class WebSocketSession implements WebSocket, Resting {
             }
             Incoming incoming = reader.read();
             if (!(incoming instanceof Incoming.Binary)) {
-                burst.handOver();
+                batch.handOver();
             }
             switch (incoming) {
                 case Incoming.Close(CloseFrame frame) -> {
@@ -168,8 +168,8 @@ final class WebSocketSession implements WebSocket, Resting {
                 }
                 case Incoming.Text(String text) when out.isOpen() -> handler.text(text);
                 case Incoming.Binary(byte[] payload) when out.isOpen() -> {
-                    if (!burst.isEmpty() || handler.beginsBurst(payload)) {
-                        burst.add(payload, !input.isEmpty() || connection.hasArrived());
+                    if (!batch.isEmpty() || handler.beginsBurst(payload)) {
+                        batch.add(payload, !input.isEmpty() || connection.hasArrived());
                     } else {
                         handler.binary(payload);
                     }
@@ -231,7 +231,7 @@ final class WebSocketSession implements WebSocket, Resting {
         return new WebSocketHandler.CloseCause(
                 CloseCodes.ABNORMAL,
                 false,
-                pongDue ? "no answer to a ping" : SendSide.NOT_ACCEPTED);
+                pongDue ? "no answer to a ping" : WebSocketSender.NOT_ACCEPTED);
     }
 
     @Override

@@ -58,7 +58,7 @@ final class YamlEmitter {
             return;
         }
         int indent = enter(outer);
-        for (String key : KeyOrder.sorted(entries.keySet())) {
+        for (String key : CanonicalKeyOrder.sorted(entries.keySet())) {
             out.indent(indent);
             key(key, indent);
             node(entries.getOrDefault(key, Value.ofNull()), indent);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.config.Mode;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.http.Cidr;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.sigstore.TrustedRoot;
@@ -47,7 +47,7 @@ class ArtifactSourceServerTest {
                         "artifacts: {verify: {tufRepositoryUrl: '%s'}}".formatted(mirror.url()));
         return ArtifactSource.trustedRoot(
                 ConfigFiles.load(Mode.DEVELOPMENT, Optional.of(settings)).artifacts(),
-                CacheFolder.open(Optional.of(folder)),
+                CacheDirectory.open(Optional.of(folder)),
                 new Outbound(
                         new Outbound.Settings(
                                 List.of(Cidr.parse(allowed)), Optional.empty(), Optional.empty())),

@@ -5,7 +5,6 @@ import dev.myriarch.base.Secret;
 import dev.myriarch.config.ConfigLoader;
 import dev.myriarch.config.Setting;
 import dev.myriarch.db.DatabaseUrl;
-import dev.myriarch.testing.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +50,7 @@ final class CanarySettings {
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final List<String> marks = new ArrayList<>();
 
-    /** Writes the files into {@code folder}, which has those of a {@link TestAuthority}. */
+    /** Writes the files into {@code folder}, which has those of a {@code TestAuthority}. */
     CanarySettings(Path folder, DatabaseUrl database, String apiToken, String password)
             throws IOException {
         marks.add(CANARY);

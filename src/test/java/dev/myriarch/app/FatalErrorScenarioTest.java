@@ -32,7 +32,7 @@ class FatalErrorScenarioTest {
                         "-Xmx32m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        DoomedServer.class.getName());
+                        FatalErrorServer.class.getName());
         try (ProcessUnderTest server =
                 ProcessUnderTest.start(command, Path.of("").toAbsolutePath(), Map.of())) {
             int port = Integer.parseInt(server.awaitLine("port: ", SOON));

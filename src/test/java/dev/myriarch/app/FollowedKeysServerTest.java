@@ -11,7 +11,7 @@ import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.testing.SigningAuthority;
 import dev.myriarch.testing.TestDatabase;
-import dev.myriarch.testing.TufStories;
+import dev.myriarch.testing.TufRepositories;
 import dev.myriarch.updater.MyriarchUpdater;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,25 +48,25 @@ final class FollowedKeysServerTest {
     void newKeysCountWithoutARestartAndOldOnesDoNotComeBackWithOne() throws IOException {
         SigningAuthority before = new SigningAuthority();
         SigningAuthority after = new SigningAuthority();
-        TufStories.write(folder, before, after);
+        TufRepositories.write(folder, before, after);
         Path story = folder.resolve("all_keys_rotated_past_an_expired_root");
         Path settings = settings(story.resolve("root.json"));
         Path repository = QuickstartCopy.in(folder.resolve("repository")).folder();
 
         try (DevServer server = ServerInTest.start(settings, repository)) {
             assertThat(fetch(server, "0.158.0", before)).contains("timestamp.json is not there");
-            TufStories.serve(story.resolve("before"), keys);
+            TufRepositories.serve(story.resolve("before"), keys);
             assertThat(fetch(server, "0.159.0", before)).contains(READY);
             assertThat(fetch(server, "0.160.0", after)).contains(REFUSED);
             assertThat(hostAccepts(server, story, before)).isTrue();
             assertThat(hostAccepts(server, story, after)).isFalse();
-            TufStories.serve(story.resolve("after"), keys);
+            TufRepositories.serve(story.resolve("after"), keys);
             assertThat(fetch(server, "0.161.0", after)).contains(READY);
             assertThat(hostAccepts(server, story, after)).isTrue();
             assertThat(hostAccepts(server, story, before)).isFalse();
         }
 
-        TufStories.serve(story.resolve("before"), keys);
+        TufRepositories.serve(story.resolve("before"), keys);
         keys.replace("2.root.json", Optional.empty());
         try (DevServer server = ServerInTest.start(settings, repository)) {
             assertThat(fetch(server, "0.162.0", before)).contains(REFUSED);

@@ -69,14 +69,14 @@ final class HostPlanPgTest {
         lab.run();
     }
 
-    private VersionStates states() {
-        return new VersionStates(
+    private VersionStateReader states() {
+        return new VersionStateReader(
                 lab.selections(),
                 new KeyValueStorePg(lab.database(), lab.clock()),
                 new RolloutStorePg(lab.database()));
     }
 
-    private HostPlanner planner(VersionStates states, Runnable afterTarget) {
+    private HostPlanner planner(VersionStateReader states, Runnable afterTarget) {
         return new HostPlanner(
                 new HostPlanner.Ports(
                         lab.snapshot()::current,
@@ -241,8 +241,8 @@ final class HostPlanPgTest {
                         lab.run();
                     }
                 };
-        VersionStates states =
-                new VersionStates(
+        VersionStateReader states =
+                new VersionStateReader(
                         before(VersionSelectionStore.class, lab.selections(), change),
                         before(
                                 KeyValueStore.class,

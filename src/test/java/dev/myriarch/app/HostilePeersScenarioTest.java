@@ -85,8 +85,8 @@ class HostilePeersScenarioTest {
                                 folder.resolve("state"),
                                 0,
                                 settings);
-                GoodAgents agents =
-                        new GoodAgents(
+                WellBehavedAgents agents =
+                        new WellBehavedAgents(
                                 URI.create("ws://127.0.0.1:" + server.port() + "/v1/opamp"),
                                 server.enrollmentToken())) {
             for (int i = 0; i < AGENTS; i++) {
@@ -102,7 +102,8 @@ class HostilePeersScenarioTest {
     }
 
     /** Returns how many messages of good agents were sent, and answered, by its end. */
-    private static int attack(DevServer server, GoodAgents agents, int before) throws IOException {
+    private static int attack(DevServer server, WellBehavedAgents agents, int before)
+            throws IOException {
         int count = hostile();
         int sent = before;
         int rounds = 0;

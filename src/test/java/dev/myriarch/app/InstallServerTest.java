@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.base.Sha256;
 import dev.myriarch.base.Value;
 import dev.myriarch.install.InstallPlan;
-import dev.myriarch.install.PlanText;
+import dev.myriarch.install.InstallPlanFormat;
 import dev.myriarch.json.Json;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
@@ -177,7 +177,7 @@ final class InstallServerTest {
                                 Optional.of(plan("", token))
                                         .filter(each -> each.statusCode() == 200));
         assertThat(answer.headers().firstValue("Vary")).contains("Accept");
-        InstallPlan plan = PlanText.parse(answer.body().getBytes(StandardCharsets.UTF_8));
+        InstallPlan plan = InstallPlanFormat.parse(answer.body().getBytes(StandardCharsets.UTF_8));
         assertThat(plan.fleet()).isEqualTo("linux-hosts");
         assertThat(plan.endpoint()).isEqualTo("ws://" + server.url().getAuthority() + "/v1/opamp");
         assertThat(plan.installUpdater()).isTrue();

@@ -36,7 +36,7 @@ class JoiningScenarioTest {
                 "{apiVersion: myriarch.dev/v1alpha1, kind: RolloutPolicy, metadata: {name: default}, spec: {}}");
         try (DevServer server = DevServer.start(repository, folder.resolve("state"), 0, Map.of())) {
             RealFleet.Place place = new RealFleet.Place(peers.orElseThrow(), folder, server);
-            RolloutsSeen rollouts = new RolloutsSeen(server.api());
+            RolloutApiClient rollouts = new RolloutApiClient(server.api());
             try (RealFleet pods = new RealFleet(place, "pods", CANARY + ", onFailure: rollback");
                     RealFleet gateways =
                             new RealFleet(place, "gateways", CANARY + ", joining: waves")) {

@@ -13,8 +13,8 @@ import dev.myriarch.http.Cidr;
 import dev.myriarch.json.Json;
 import dev.myriarch.notify.MessageBodies;
 import dev.myriarch.notify.NotificationEvent.Severity;
-import dev.myriarch.notify.Route;
-import dev.myriarch.notify.io.Channel;
+import dev.myriarch.notify.NotificationRoute;
+import dev.myriarch.notify.io.NotificationChannel;
 import dev.myriarch.notify.io.Notifier;
 import dev.myriarch.notify.pg.ChannelStatePg;
 import dev.myriarch.notify.pg.OfflineAgentsPg;
@@ -78,10 +78,10 @@ class NotificationsPgTest {
         Secret url = new Secret("http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
         return new Notifier(
                 List.of(
-                        new Channel(
+                        new NotificationChannel(
                                 "all",
                                 MessageBodies.Form.WEBHOOK,
-                                new Route(List.of(), Severity.INFO),
+                                new NotificationRoute(List.of(), Severity.INFO),
                                 () -> url,
                                 Optional.empty())),
                 new Outbound(
@@ -100,8 +100,8 @@ class NotificationsPgTest {
     /** A leader that looks once, and ends when everything is sent. */
     private void look() {
         try (Notifier notifier = notifier()) {
-            new Troubles(
-                            new Troubles.OfflineThreshold(50, PATIENCE),
+            new AlertEvaluator(
+                            new AlertEvaluator.OfflineThreshold(50, PATIENCE),
                             notifier,
                             () -> new GitopsStorePg(lab.database()).status(),
                             new OfflineAgentsPg(lab.database()),
@@ -223,7 +223,7 @@ class NotificationsPgTest {
                 });
         heard.clear();
         try (Notifier notifier = notifier()) {
-            new RolloutNotices(new PendingNotices(values), lab.rollouts(), notifier).sendPending();
+            new RolloutNotifier(new PendingNotices(values), lab.rollouts(), notifier).sendPending();
         }
         return List.copyOf(heard);
     }
@@ -248,7 +248,7 @@ class NotificationsPgTest {
 
         for (int leader = 0; leader < 2; leader++) {
             try (Notifier notifier = notifier()) {
-                new ReleaseNotices(pending, releases, notifier).sendPending();
+                new ReleaseNotifier(pending, releases, notifier).sendPending();
             }
         }
         assertThat(heard).containsExactly("release.new: otelcol-contrib 0.150.0 is out");
@@ -267,12 +267,12 @@ class NotificationsPgTest {
 
         Notifier stopped = notifier();
         stopped.close();
-        new RolloutNotices(pending, lab.rollouts(), stopped).sendPending();
+        new RolloutNotifier(pending, lab.rollouts(), stopped).sendPending();
         assertThat(pending.list()).as("nobody took it").hasSize(1);
 
         for (int leader = 0; leader < 2; leader++) {
             try (Notifier notifier = notifier()) {
-                new RolloutNotices(pending, lab.rollouts(), notifier).sendPending();
+                new RolloutNotifier(pending, lab.rollouts(), notifier).sendPending();
             }
         }
         assertThat(heard).containsExactly("rollout.started: A rollout started in f");

@@ -85,8 +85,8 @@ class RolloutFaultsScenarioTest {
         return cluster.start("replica-" + ++started);
     }
 
-    private RolloutsSeen rollouts() {
-        return new RolloutsSeen(replicas.getFirst().api());
+    private RolloutApiClient rollouts() {
+        return new RolloutApiClient(replicas.getFirst().api());
     }
 
     private int agents(String configSync) {
@@ -126,8 +126,8 @@ class RolloutFaultsScenarioTest {
         assertThat(rollouts().act(second, "rollback", "{}")).isEqualTo(200);
         killLeader();
         Value back = rollouts().await(FLEET, "rolled_back");
-        assertThat(RolloutsSeen.count(back, "failed")).isZero();
-        assertThat(RolloutsSeen.count(back, "rolledBack")).isPositive();
+        assertThat(RolloutApiClient.count(back, "failed")).isZero();
+        assertThat(RolloutApiClient.count(back, "rolledBack")).isPositive();
     }
 
     @Test
@@ -172,7 +172,7 @@ class RolloutFaultsScenarioTest {
 
     private void assertNobodyFailed() {
         Value done = rollouts().await(FLEET, "completed");
-        assertThat(RolloutsSeen.count(done, "failed")).isZero();
-        assertThat(RolloutsSeen.count(done, "succeeded")).isGreaterThan(2);
+        assertThat(RolloutApiClient.count(done, "failed")).isZero();
+        assertThat(RolloutApiClient.count(done, "succeeded")).isGreaterThan(2);
     }
 }

@@ -102,8 +102,8 @@ class RolloutScenarioTest {
         return fleet;
     }
 
-    private RolloutsSeen rollouts() {
-        return new RolloutsSeen(server.orElseThrow().api());
+    private RolloutApiClient rollouts() {
+        return new RolloutApiClient(server.orElseThrow().api());
     }
 
     @Test

@@ -65,7 +65,7 @@ class RolloutVerdictScenarioTest {
 
     private static void reconnects(
             ApiClient api, RealFleet fleet, TcpProxy proxy, Supervisor.Setup setup) {
-        RolloutsSeen rollouts = new RolloutsSeen(api);
+        RolloutApiClient rollouts = new RolloutApiClient(api);
         Instant killed;
         try (Supervisor first = Supervisor.start(setup)) {
             fleet.awaitRunning("timeout: 1s", 1);
@@ -95,7 +95,7 @@ class RolloutVerdictScenarioTest {
     }
 
     private static void allReject(ApiClient api, RealFleet fleet) {
-        RolloutsSeen rollouts = new RolloutsSeen(api);
+        RolloutApiClient rollouts = new RolloutApiClient(api);
         fleet.awaitRunning("timeout: 1s", 2);
 
         fleet.commit("tiemout: 2s");
@@ -111,7 +111,7 @@ class RolloutVerdictScenarioTest {
         fleet.awaitRunning("timeout: 1s", 2);
     }
 
-    private static Instant verifiedAt(RolloutsSeen rollouts, Value rollout) {
+    private static Instant verifiedAt(RolloutApiClient rollouts, Value rollout) {
         return Instant.parse(ApiClient.text(rollouts.targetList(rollout).getFirst(), "verifiedAt"));
     }
 

@@ -1,7 +1,7 @@
 package dev.myriarch.app;
 
 import dev.myriarch.base.GoDuration;
-import dev.myriarch.files.Trees;
+import dev.myriarch.files.FileTrees;
 import dev.myriarch.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,7 +161,7 @@ final class Scale implements Callable<Integer> {
         CompletableFuture.allOf(ends).completeOnTimeout(null, 20, TimeUnit.SECONDS).join();
         FOLDERS.forEach(folder -> {
             try {
-                Trees.delete(folder);
+                FileTrees.delete(folder);
             } catch (IOException e) {
                 say(folder + " could not be deleted: " + e.getMessage());
             }

@@ -378,8 +378,8 @@ final class SingleSignOnServerTest {
                                 new SecretFile(
                                         "clientKeyFile",
                                         CERTIFICATE.writeKey(folder, "client.key"))));
-        ProviderCalls http =
-                new ProviderCalls(
+        OutboundProviderHttp http =
+                new OutboundProviderHttp(
                         new Outbound(
                                         new Outbound.Settings(
                                                 List.of(Cidr.parse("127.0.0.0/8")),

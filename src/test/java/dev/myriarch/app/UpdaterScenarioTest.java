@@ -11,9 +11,9 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.opamp.proto.DownloadableFile;
 import dev.myriarch.opamp.proto.KeyValue;
 import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.sigstore.BundleVerdict;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
-import dev.myriarch.sigstore.Verdict;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
@@ -98,7 +98,7 @@ class UpdaterScenarioTest {
                         .startsWith("https://myriarch.example/api/v1/artifacts/")
                         .endsWith("/content/otelcol-contrib_0.162.0_linux_amd64.tar.gz");
                 assertThat(file.getContentHash().toByteArray()).isEqualTo(Sha256.digest(archive));
-                assertThat(verdict(root, file)).isInstanceOf(Verdict.Verified.class);
+                assertThat(verdict(root, file)).isInstanceOf(BundleVerdict.Verified.class);
 
                 // One of them fetched it for the rollout, the other one does for this host.
                 assertThat(load(one, file, "").body()).isEqualTo(archive);
@@ -113,7 +113,7 @@ class UpdaterScenarioTest {
     }
 
     /** As the updater checks it. */
-    private static Verdict verdict(Path root, DownloadableFile file) throws IOException {
+    private static BundleVerdict verdict(Path root, DownloadableFile file) throws IOException {
         return BundleVerifier.trusting(root)
                 .verify(
                         file.getContentHash().toByteArray(),

@@ -146,8 +146,8 @@ class UpgradeScenarioTest {
         return replicas.getFirst().api();
     }
 
-    private RolloutsSeen rollouts() {
-        return new RolloutsSeen(api());
+    private RolloutApiClient rollouts() {
+        return new RolloutApiClient(api());
     }
 
     private void start(String build) {
@@ -182,8 +182,8 @@ class UpgradeScenarioTest {
 
     private void assertCompleted(Value begun) {
         Value done = rollouts().await(FLEET, "completed");
-        assertThat(RolloutsSeen.id(done)).isEqualTo(RolloutsSeen.id(begun));
-        assertThat(RolloutsSeen.count(done, "failed")).isZero();
+        assertThat(RolloutApiClient.id(done)).isEqualTo(RolloutApiClient.id(begun));
+        assertThat(RolloutApiClient.count(done, "failed")).isZero();
         Await.until(
                 "all but the broken host have succeeded, also those that were between two replicas",
                 SOON,

@@ -10,7 +10,7 @@ import java.util.UUID;
 
 /** A history in memory, whose rollouts have no targets. */
 record TestHistory(Instant appliedAt, Map<String, FleetHistory> fleets, List<Snapshot> kept)
-        implements History {
+        implements AssignmentHistory {
     /** No fleet has had a rollout, and every agent is new. */
     static final TestHistory NONE = new TestHistory(Instant.MIN, Map.of(), List.of());
 

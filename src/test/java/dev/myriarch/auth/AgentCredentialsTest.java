@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.auth.AgentCredentials.Certificate;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class AgentCredentialsTest {
 
     private static AgentCredentials credentials(boolean token, boolean certificate) {
         return new AgentCredentials(
-                new LastingTokens(authorization -> {
+                new FakeAgentAuthenticator(authorization -> {
                     if (authorization.isEmpty() && !token) {
                         return new AgentAuthentication.Accepted(
                                 "none", Optional.empty(), Map.of(), false);

@@ -53,7 +53,7 @@ public final class StoredCredentials {
     public AuthServices.Stores all() {
         return new AuthServices.Stores(
                 database.transactions(transaction ->
-                        new People.Stores(
+                        new UserAdministration.Stores(
                                 new UserStorePg(transaction),
                                 new SessionStorePg(transaction),
                                 new AuditLogPg(transaction))),

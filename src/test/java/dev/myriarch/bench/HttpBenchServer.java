@@ -3,13 +3,13 @@ package dev.myriarch.bench;
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiResponse;
+import dev.myriarch.http.BandwidthLimiter;
 import dev.myriarch.http.ClientAddress;
 import dev.myriarch.http.ContentSource;
 import dev.myriarch.http.HttpLimits;
 import dev.myriarch.http.Route;
 import dev.myriarch.http.Router;
 import dev.myriarch.http.RouterOptions;
-import dev.myriarch.http.SharedRate;
 import dev.myriarch.http.ThreadHttpServer;
 import dev.myriarch.http.TlsFiles;
 import dev.myriarch.http.TlsIdentity;
@@ -89,7 +89,7 @@ public final class HttpBenchServer {
                                         _ ->
                                                 new ApiResponse.Content(
                                                         ContentSource.ofFile(
-                                                                file, SharedRate.UNLIMITED),
+                                                                file, BandwidthLimiter.UNLIMITED),
                                                         "application/gzip",
                                                         "",
                                                         Map.of())),

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.testing.Await;
-import dev.myriarch.testing.Deaf;
 import dev.myriarch.testing.LogCapture;
 import dev.myriarch.testing.Seeds;
+import dev.myriarch.testing.UninterruptibleWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -268,7 +268,7 @@ class JobRunnerTest {
                         NEVER,
                         () -> {
                             entered.countDown();
-                            Deaf.await(release);
+                            UninterruptibleWait.await(release);
                         }));
         entered.await();
         try (LogCapture log = LogCapture.of("dev.myriarch.cluster")) {

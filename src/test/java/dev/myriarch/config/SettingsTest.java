@@ -153,7 +153,7 @@ class SettingsTest {
 
     /** Without the rules between settings. */
     private static Config decode(String yaml, Map<String, String> variables) {
-        Problems problems = new Problems();
+        SettingProblems problems = new SettingProblems();
         Environment environment = ServerEnvironment.of(variables);
         Optional<MappingNode> file = SettingsYaml.parse(yaml);
         Section root = Section.root(new Decoding(environment, problems), file.stream().toList());

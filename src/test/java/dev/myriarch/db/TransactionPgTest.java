@@ -18,7 +18,7 @@ class TransactionPgTest {
     private static final String SERIALIZATION_FAILURE =
             "DO $$ BEGIN RAISE EXCEPTION USING ERRCODE = '40001'; END $$";
 
-    private final Database database = new GroupedDatabase(TEST.database());
+    private final Database database = new GroupCommitDatabase(TEST.database());
     private final List<String> told = new ArrayList<>();
 
     /** A store like all others: it knows its database and nothing of transactions. */

@@ -62,7 +62,7 @@ final class EnvelopeTest {
                 .hasMessageContaining("something was added");
         assertThatThrownBy(() -> open("{}".getBytes(StandardCharsets.UTF_8)))
                 .hasMessageContaining("not a signed statement");
-        assertThatThrownBy(() -> CheckingKey.readAll("nothing"))
+        assertThatThrownBy(() -> VerificationKey.readAll("nothing"))
                 .hasMessageContaining("no public key in PEM");
     }
 }

@@ -44,11 +44,11 @@ final class SigningKeysPgTest {
             assertThat(other.current().checking()).isEqualTo(first.checking());
             byte[] before = signed(first);
 
-            CheckingKey next = other.rotate();
+            VerificationKey next = other.rotate();
 
             assertThat(one.current().checking()).isEqualTo(next).isNotEqualTo(first.checking());
             String pem = one.pem();
-            List<CheckingKey> published = CheckingKey.readAll(pem);
+            List<VerificationKey> published = VerificationKey.readAll(pem);
             assertThat(published).containsExactly(next, first.checking());
             assertThat(Envelope.open(before, "t", published)).isEqualTo(Value.emptyMapping());
             assertThat(Envelope.open(signed(one.current()), "t", published))
@@ -73,9 +73,9 @@ final class SigningKeysPgTest {
 
             byte[] signed = signed(with.current());
 
-            List<CheckingKey> published = CheckingKey.readAll(with.pem());
+            List<VerificationKey> published = VerificationKey.readAll(with.pem());
             assertThat(published)
-                    .containsExactly(CheckingKey.readAll(PUBLIC).getFirst(), first.checking());
+                    .containsExactly(VerificationKey.readAll(PUBLIC).getFirst(), first.checking());
             assertThat(Envelope.open(signed, "t", published)).isEqualTo(Value.emptyMapping());
             assertThat(new String(store.find("evidence/signing-keys").orElseThrow(), UTF_8))
                     .doesNotContain(Base64.getEncoder().encodeToString(file.pkcs8()))
@@ -84,7 +84,7 @@ final class SigningKeysPgTest {
 
             // The setting is gone again: what was signed with it can still be checked.
             assertThat(without.current().checking()).isNotIn(published);
-            assertThat(Envelope.open(signed, "t", CheckingKey.readAll(without.pem())))
+            assertThat(Envelope.open(signed, "t", VerificationKey.readAll(without.pem())))
                     .isEqualTo(Value.emptyMapping());
         }
     }

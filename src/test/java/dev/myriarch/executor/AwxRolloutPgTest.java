@@ -3,8 +3,8 @@ package dev.myriarch.executor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.json.JsonObject;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.testing.Await;
@@ -36,15 +36,15 @@ class AwxRolloutPgTest {
     private final Awx awx = new Awx();
     private final VersionLab lab = new VersionLab(awx, List.of("awx.example.com"));
 
-    private static final class Awx implements Caller {
+    private static final class Awx implements ExecutorHttp {
         private final List<HttpCall> calls = new CopyOnWriteArrayList<>();
         private final List<String> variablesOfJobs = new CopyOnWriteArrayList<>();
         private volatile boolean asksForLimit = true;
         private volatile String ignored = "{}";
-        private volatile HttpAnswer groups = json(200, "{\"results\": []}");
+        private volatile OutboundResponse groups = json(200, "{\"results\": []}");
 
         @Override
-        public HttpAnswer send(HttpCall call) {
+        public OutboundResponse send(HttpCall call) {
             calls.add(call);
             String path = call.uri().getPath();
             if (path.endsWith("/launch/")) {
@@ -81,8 +81,8 @@ class AwxRolloutPgTest {
                                     Collectors.toList(), all -> String.join(", ", all.reversed())));
         }
 
-        private static HttpAnswer json(int status, String body) {
-            return new HttpAnswer(status, Map.of(), body.getBytes(StandardCharsets.UTF_8));
+        private static OutboundResponse json(int status, String body) {
+            return new OutboundResponse(status, Map.of(), body.getBytes(StandardCharsets.UTF_8));
         }
 
         List<String> paths() {

@@ -3,8 +3,8 @@ package dev.myriarch.executor;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonObject;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.OutboundResponse;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,14 +23,14 @@ import java.util.regex.Pattern;
  * branch or run out of calls. It is one repository in memory, and knows of both APIs only what the
  * executor asks, with the names of their documentation. Thread-safe.
  */
-final class FakeForge implements Caller {
+final class FakeForge implements ExecutorHttp {
     static final String GITHUB = "https://github.example.com/api/v3";
     static final String GITLAB = "https://gitlab.example.com/api/v4";
 
     private final Map<String, Map<String, String>> branches = new TreeMap<>();
     private final List<Request> requests = new ArrayList<>();
     private final List<String> calls = new ArrayList<>();
-    private Optional<HttpAnswer> trouble = Optional.empty();
+    private Optional<OutboundResponse> trouble = Optional.empty();
     private UnaryOperator<String> lie = UnaryOperator.identity();
     private boolean isProtected;
 
@@ -65,8 +65,8 @@ final class FakeForge implements Caller {
     }
 
     /** Every call is answered so; empty: as it should be. */
-    synchronized void answer(Optional<HttpAnswer> answer) {
-        trouble = answer;
+    synchronized void answer(Optional<OutboundResponse> response) {
+        trouble = response;
     }
 
     /** From now on it says something else than it knows. */
@@ -103,17 +103,17 @@ final class FakeForge implements Caller {
         return Optional.ofNullable(branches.get(branch)).orElseThrow();
     }
 
-    static HttpAnswer json(int status, Object value) {
+    static OutboundResponse json(int status, Object value) {
         String text = value instanceof Value json ? Json.write(json) : value.toString();
-        return new HttpAnswer(status, Map.of(), text.getBytes(StandardCharsets.UTF_8));
+        return new OutboundResponse(status, Map.of(), text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static HttpAnswer refusal(int status, String message) {
+    private static OutboundResponse refusal(int status, String message) {
         return json(status, Value.ofTexts(Map.of("message", message)));
     }
 
     @Override
-    public synchronized HttpAnswer send(HttpCall call) {
+    public synchronized OutboundResponse send(HttpCall call) {
         String address = call.uri().toString();
         boolean isGithub = address.startsWith(GITHUB);
         String path =
@@ -130,11 +130,11 @@ final class FakeForge implements Caller {
                                 : new String(call.body(), StandardCharsets.UTF_8),
                         "the body");
         String asked = call.method() + " " + path;
-        HttpAnswer answer = isGithub ? github(asked, body) : gitlab(asked, body);
-        return new HttpAnswer(
-                answer.status(),
-                answer.headers(),
-                lie.apply(new String(answer.body(), StandardCharsets.UTF_8))
+        OutboundResponse response = isGithub ? github(asked, body) : gitlab(asked, body);
+        return new OutboundResponse(
+                response.status(),
+                response.headers(),
+                lie.apply(new String(response.body(), StandardCharsets.UTF_8))
                         .getBytes(StandardCharsets.UTF_8));
     }
 
@@ -145,7 +145,7 @@ final class FakeForge implements Caller {
                 : Optional.empty();
     }
 
-    private HttpAnswer github(String asked, JsonObject body) {
+    private OutboundResponse github(String asked, JsonObject body) {
         Optional<String> found = part(asked, "GET /git/ref/heads/(.*)");
         if (found.isPresent()) {
             return branches.containsKey(found.get())
@@ -187,7 +187,7 @@ final class FakeForge implements Caller {
         };
     }
 
-    private HttpAnswer gitlab(String asked, JsonObject body) {
+    private OutboundResponse gitlab(String asked, JsonObject body) {
         Optional<String> found = part(asked, "GET /repository/branches\\?.*search=(.*)");
         if (found.isPresent()) {
             return json(200, named(found.get().substring(1), "name", ""));
@@ -241,13 +241,13 @@ final class FakeForge implements Caller {
                         .toList());
     }
 
-    private HttpAnswer branch(String name, String from, boolean isGithub) {
+    private OutboundResponse branch(String name, String from, boolean isGithub) {
         return branches.putIfAbsent(name, new HashMap<>(files(from))) == null
                 ? json(201, "{}")
                 : refusal(isGithub ? 422 : 400, "the branch exists already");
     }
 
-    private HttpAnswer read(String branch, String file, String version) {
+    private OutboundResponse read(String branch, String file, String version) {
         String content = Optional.ofNullable(branches.get(branch)).orElse(Map.of()).get(file);
         return content == null
                 ? json(404, "{\"message\": \"Not Found\"}")
@@ -269,7 +269,7 @@ final class FakeForge implements Caller {
         return Base64.getMimeEncoder().encodeToString(content.getBytes(StandardCharsets.UTF_8));
     }
 
-    private HttpAnswer write(String file, JsonObject body, String version) {
+    private OutboundResponse write(String file, JsonObject body, String version) {
         boolean isGithub = version.equals("sha");
         if (isProtected) {
             return isGithub
@@ -299,7 +299,7 @@ final class FakeForge implements Caller {
                         .toList());
     }
 
-    private HttpAnswer open(String branch, String title, String text, boolean isGithub) {
+    private OutboundResponse open(String branch, String title, String text, boolean isGithub) {
         if (requests.stream()
                 .anyMatch(each -> each.branch().equals(branch) && each.state().equals("open"))) {
             return json(isGithub ? 422 : 409, "{\"message\": \"there is a request already\"}");
@@ -309,7 +309,7 @@ final class FakeForge implements Caller {
         return json(201, shown(request, isGithub));
     }
 
-    private HttpAnswer edit(
+    private OutboundResponse edit(
             String number, Optional<String> text, Optional<String> state, boolean isGithub) {
         Request old = requests.get(Integer.parseInt(number) - 1);
         change(old.number(), text.orElse(old.text()), state.orElse(old.state()));

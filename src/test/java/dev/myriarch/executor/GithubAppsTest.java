@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.base.Secret;
 import dev.myriarch.json.JsonObject;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.testing.SettableClock;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -29,7 +29,7 @@ class GithubAppsTest {
     private final GithubApps apps = new GithubApps(clock);
     private final List<HttpCall> calls = new ArrayList<>();
 
-    private HttpAnswer answer(HttpCall call) {
+    private OutboundResponse answer(HttpCall call) {
         calls.add(call);
         return call.method().equals("GET")
                 ? FakeForge.json(200, "{\"id\": 12}")

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.base.Secret;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
-import dev.myriarch.outbound.HttpAnswer;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.testing.Skip;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,11 +101,11 @@ class GithubDescriptionTest {
                 "needs GitHub's description of its API; scripts/checks/merge-requests fetches it");
         PublishedApi api =
                 new PublishedApi(Json.read(Files.readAllBytes(Path.of(file))), FakeForge.GITHUB);
-        Caller checked =
+        ExecutorHttp checked =
                 call -> {
-                    HttpAnswer answer = fake.send(call);
-                    differences.addAll(api.differences(call, answer));
-                    return answer;
+                    OutboundResponse response = fake.send(call);
+                    differences.addAll(api.differences(call, response));
+                    return response;
                 };
         return new ForgeCalls(
                 FakeForge.GITHUB, Map::of, checked, Duration.ofSeconds(1), InstantSource.system());

@@ -3,7 +3,7 @@ package dev.myriarch.executor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.executor.FakeForge.Request;
-import dev.myriarch.outbound.HttpAnswer;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.rollout.RolloutTarget;
@@ -443,7 +443,7 @@ class GitopsPrRolloutPgTest {
         long reset = VersionLab.NOW.plusSeconds(600).getEpochSecond();
         forge.answer(
                 Optional.of(
-                        new HttpAnswer(
+                        new OutboundResponse(
                                 403,
                                 Map.of(
                                         "x-ratelimit-remaining", List.of("0"),

@@ -86,7 +86,8 @@ class PublicChartsTest {
                 scalars.keySet().stream()
                         .filter(field ->
                                 !field.contains("/")
-                                        && WORD.matcher(Answers.text(scalars, field)).matches())
+                                        && WORD.matcher(ExecutorResponses.text(scalars, field))
+                                                .matches())
                         .limit(10)
                         .toList();
         int changed = 0;
@@ -126,7 +127,7 @@ class PublicChartsTest {
                                         line.replace(NEW, "~"),
                                         line.replace(NEW, "null"))
                                 : List.of(line.replace(NEW, was)));
-        assertThat(Answers.text(scalars(after), field)).contains(NEW);
+        assertThat(ExecutorResponses.text(scalars(after), field)).contains(NEW);
     }
 
     /** By their paths, as the reader of whole files sees them. */

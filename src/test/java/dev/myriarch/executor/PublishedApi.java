@@ -1,12 +1,12 @@
 package dev.myriarch.executor;
 
-import static dev.myriarch.executor.Answers.list;
-import static dev.myriarch.executor.Answers.text;
+import static dev.myriarch.executor.ExecutorResponses.list;
+import static dev.myriarch.executor.ExecutorResponses.text;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.OutboundResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ record PublishedApi(Value description, String base) {
                     "object",
                     Value.Mapping.class);
 
-    List<String> differences(HttpCall call, HttpAnswer answer) {
+    List<String> differences(HttpCall call, OutboundResponse response) {
         String[] address = call.uri().toString().substring(base.length()).split("\\?", 2);
         Map<String, Value> operation =
                 operation(call.method().toLowerCase(Locale.ROOT), address[0]);
@@ -52,11 +52,11 @@ record PublishedApi(Value description, String base) {
             found.addAll(ofQuery(name + "?", address[1], operation));
         }
         found.addAll(ofBody(name + " request", call.body(), operation.get("requestBody"), true));
-        Value response = fields(operation.get("responses")).get(String.valueOf(answer.status()));
+        Value declared = fields(operation.get("responses")).get(String.valueOf(response.status()));
         found.addAll(
-                response == null
-                        ? List.of(name + " never answers " + answer.status())
-                        : ofBody(name + " answer", answer.body(), response, false));
+                declared == null
+                        ? List.of(name + " never answers " + response.status())
+                        : ofBody(name + " answer", response.body(), declared, false));
         return found;
     }
 
@@ -100,7 +100,7 @@ record PublishedApi(Value description, String base) {
         Value schema =
                 fields(fields(resolved(described).get("content")).get("application/json"))
                         .get("schema");
-        return body.length == 0 && !Answers.flag(resolved(described), "required")
+        return body.length == 0 && !ExecutorResponses.flag(resolved(described), "required")
                 ? List.of()
                 : of(place, Json.read(body), schema, isWhole);
     }
@@ -110,7 +110,7 @@ record PublishedApi(Value description, String base) {
         if (schema.isEmpty()) {
             return List.of(place + " is not described");
         }
-        if (value instanceof Value.Null && Answers.flag(schema, "nullable")) {
+        if (value instanceof Value.Null && ExecutorResponses.flag(schema, "nullable")) {
             return List.of();
         }
         if (!schema.containsKey("type")) {

@@ -30,10 +30,10 @@ import dev.myriarch.gitops.ActiveSnapshot;
 import dev.myriarch.gitops.Fleet;
 import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.gitops.pg.GitopsStorePg;
+import dev.myriarch.rollout.ActionPrecondition;
 import dev.myriarch.rollout.ConfigGate;
 import dev.myriarch.rollout.Effect;
 import dev.myriarch.rollout.EngineEvent;
-import dev.myriarch.rollout.LeftOutBridges;
 import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.Person;
 import dev.myriarch.rollout.Rollout;
@@ -43,7 +43,7 @@ import dev.myriarch.rollout.RolloutStore;
 import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.RolloutWaiting;
-import dev.myriarch.rollout.Seen;
+import dev.myriarch.rollout.SkippedBridgeRecorder;
 import dev.myriarch.rollout.VersionPlans;
 import dev.myriarch.rollout.Waiting;
 import dev.myriarch.rollout.pg.DecisionStorePg;
@@ -125,12 +125,12 @@ public final class VersionLab implements AutoCloseable {
     /**
      * @param hosts who may be called
      */
-    public VersionLab(Caller caller, List<String> hosts) {
+    public VersionLab(ExecutorHttp caller, List<String> hosts) {
         leader = lead(caller, hosts);
     }
 
     /** Another replica of the same cluster takes the lead. */
-    public Leader lead(Caller caller, List<String> hosts) {
+    public Leader lead(ExecutorHttp caller, List<String> hosts) {
         ExecutorSecrets secrets =
                 new ExecutorSecrets(
                         new ExecutorSecrets.Rules(
@@ -203,10 +203,10 @@ public final class VersionLab implements AutoCloseable {
                                 rollouts(),
                                 new MemberVersionsPg(database())),
                         runner,
-                        new LeftOutBridges(
+                        new SkippedBridgeRecorder(
                                 database()
                                         .transactions(transaction ->
-                                                new LeftOutBridges.Stores(
+                                                new SkippedBridgeRecorder.Stores(
                                                         new AgentStorePg(transaction),
                                                         new AuditLogPg(transaction)))),
                         clock,
@@ -463,7 +463,7 @@ public final class VersionLab implements AutoCloseable {
                         newest().orElseThrow().id(),
                         new EngineEvent.Requested(
                                 action, new Person("user:1", Optional.empty()), reason),
-                        Seen.NONE);
+                        ActionPrecondition.NONE);
     }
 
     public List<String> audit() {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.myriarch.json.JsonObject;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.testing.Await;
@@ -39,14 +39,14 @@ class WebhookRolloutPgTest {
     private final VersionLab lab = new VersionLab(receiver, List.of(HOST));
 
     /** Answers what the test says, in that order, and then that all is well. */
-    private final class Receiver implements Caller {
-        private final List<HttpAnswer> next = new CopyOnWriteArrayList<>();
+    private final class Receiver implements ExecutorHttp {
+        private final List<OutboundResponse> next = new CopyOnWriteArrayList<>();
         private final CountDownLatch mayAnswer = new CountDownLatch(1);
         private volatile boolean isSlow;
         private volatile Runnable meanwhile = () -> {};
 
         @Override
-        public HttpAnswer send(HttpCall call) {
+        public OutboundResponse send(HttpCall call) {
             calls.add(call);
             if (isSlow) {
                 awaitAnswer();
@@ -316,8 +316,8 @@ class WebhookRolloutPgTest {
                                 .filter(each -> !each.isBusy(lab.newest().orElseThrow().id())));
     }
 
-    private static HttpAnswer reply(int status, String type, String body) {
-        return new HttpAnswer(
+    private static OutboundResponse reply(int status, String type, String body) {
+        return new OutboundResponse(
                 status,
                 Map.of("content-type", List.of(type)),
                 body.getBytes(StandardCharsets.UTF_8));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.base.MyriarchException;
 import dev.myriarch.gitops.RepositorySource.Fetch;
-import dev.myriarch.testing.Deaf;
 import dev.myriarch.testing.TestRepository;
+import dev.myriarch.testing.UninterruptibleWait;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,7 +47,8 @@ final class RevisionCheckTest {
 
     @Test
     void checkThatHangsRejectsTheRevisionAndNotTheNextOne() throws Exception {
-        RevisionCheck check = new RevisionCheck(onCheck(() -> Deaf.await(release)), SHORT);
+        RevisionCheck check =
+                new RevisionCheck(onCheck(() -> UninterruptibleWait.await(release)), SHORT);
 
         for (int time = 1; time <= 4; time++) {
             assertThat(check.decide(() -> CONTENT, Optional.empty(), _ -> {}))
@@ -96,7 +97,7 @@ final class RevisionCheckTest {
                     check.decide(
                             () -> {
                                 asked.countDown();
-                                Deaf.await(release);
+                                UninterruptibleWait.await(release);
                                 return CONTENT;
                             },
                             Optional.empty(),
@@ -111,7 +112,7 @@ final class RevisionCheckTest {
     void followerThatHangsIsAFailure() {
         RevisionCheck check = new RevisionCheck(() -> NOW, LONG);
 
-        assertThatThrownBy(() -> check.follow(() -> Deaf.await(release), SHORT))
+        assertThatThrownBy(() -> check.follow(() -> UninterruptibleWait.await(release), SHORT))
                 .isInstanceOf(MyriarchException.class)
                 .hasMessageContaining("timed out after");
     }

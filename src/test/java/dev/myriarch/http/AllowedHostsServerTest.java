@@ -36,7 +36,7 @@ class AllowedHostsServerTest {
     void theAnswerToAnotherNameIs421() throws IOException {
         try (TestServer server = TestServer.bind(HttpLimits.defaults())) {
             server.http()
-                    .createContext("/", exchange -> Fallback.text(exchange, 200, "in"))
+                    .createContext("/", exchange -> FallbackResponses.text(exchange, 200, "in"))
                     .getFilters()
                     .add(new AllowedHosts(Set.of()));
             server.http().start();

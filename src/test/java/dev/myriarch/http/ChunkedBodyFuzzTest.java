@@ -2,8 +2,8 @@ package dev.myriarch.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.FragmentedInput;
 import dev.myriarch.testing.FuzzCorpus;
-import dev.myriarch.testing.Pieces;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,17 +53,17 @@ public class ChunkedBodyFuzzTest {
     }
 
     private static boolean accepts(byte[] input) {
-        Outcome outcome = Pieces.inEveryCut(input, pieces -> decode(pieces, 8192));
+        Outcome outcome = FragmentedInput.inEveryCut(input, pieces -> decode(pieces, 8192));
         for (int readSize : new int[] {1, 3}) {
-            assertThat(decode(Pieces.whole(input), readSize)).isEqualTo(outcome);
+            assertThat(decode(FragmentedInput.whole(input), readSize)).isEqualTo(outcome);
         }
         assertThat(outcome.decoded()).isEqualTo(secondDecoder(RequestHeadFuzzTest.latin1(input)));
         return outcome.decoded().isPresent();
     }
 
-    private static Outcome decode(Pieces pieces, int readSize) {
+    private static Outcome decode(FragmentedInput pieces, int readSize) {
         InputBuffer input = new InputBuffer(pieces::read);
-        RequestBody body = RequestBody.of(new Framing.Chunked(), input, LIMITS, () -> {});
+        RequestBody body = RequestBody.of(new BodyFraming.Chunked(), input, LIMITS, () -> {});
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         try {
             byte[] buffer = new byte[readSize];

@@ -34,11 +34,11 @@ class ClientCertificatesServerTest {
 
     private final Path folder;
     private final SettableClock clock = new SettableClock(Instant.now());
-    private final ClientAuthorities authorities;
+    private final ClientCaVerifier caVerifier;
 
     ClientCertificatesServerTest(@TempDir Path folder) {
         this.folder = folder;
-        authorities = ClientAuthorities.load(AUTHORITY.writeCertificate(folder, "agents"), clock);
+        caVerifier = ClientCaVerifier.load(AUTHORITY.writeCertificate(folder, "agents"), clock);
     }
 
     private static String der(TestCertificate certificate) {
@@ -89,7 +89,7 @@ class ClientCertificatesServerTest {
     }
 
     private ClientCertificate forwarded(String... lines) {
-        return ClientCertificates.forwarded(List.of(lines), authorities);
+        return ClientCertificates.forwarded(List.of(lines), caVerifier);
     }
 
     static Stream<Form> damaged() {
@@ -161,13 +161,13 @@ class ClientCertificatesServerTest {
         String request = "GET / HTTP/1.1\r\nHost: a\r\nX-Client-Cert: " + escaped(AGENT);
         assertThat(
                         answer(
-                                ClientCertificates.forwarded("X-Client-Cert", PROXIES, authorities),
+                                ClientCertificates.forwarded("X-Client-Cert", PROXIES, caVerifier),
                                 request))
                 .isEqualTo("CN=agent-7");
         assertThat(
                         answer(
                                 ClientCertificates.forwarded(
-                                        "X-Client-Cert", elsewhere, authorities),
+                                        "X-Client-Cert", elsewhere, caVerifier),
                                 request))
                 .isEqualTo("none");
         assertThat(answer(ClientCertificates.direct(), request)).isEqualTo("none");
@@ -179,7 +179,7 @@ class ClientCertificatesServerTest {
                         TestServer.start(
                                 HttpLimits.defaults(),
                                 exchange ->
-                                        Fallback.text(
+                                        FallbackResponses.text(
                                                 exchange, 200, name(certificates.of(exchange))));
                 RawClient client = server.raw()) {
             return client.send(request + "\r\n\r\n").read().body().strip();
@@ -199,7 +199,7 @@ class ClientCertificatesServerTest {
     @ValueSource(booleans = {true, false})
     void theCertificateOfAProxyIsNotThatOfTheAgentBehindIt(boolean behindProxy) throws Exception {
         TlsFiles files = TlsFiles.in(folder);
-        ClientAuthorities own = ClientAuthorities.load(files.authorityFile(), clock);
+        ClientCaVerifier own = ClientCaVerifier.load(files.authorityFile(), clock);
         ClientCertificates certificates =
                 ClientCertificates.forwarded(
                         "X-Client-Cert", behindProxy ? PROXIES : new ClientAddress(List.of()), own);
@@ -208,7 +208,7 @@ class ClientCertificatesServerTest {
                                 HttpLimits.defaults(),
                                 TlsFiles.identity(files.withClients(false)),
                                 exchange ->
-                                        Fallback.text(
+                                        FallbackResponses.text(
                                                 exchange, 200, name(certificates.of(exchange))));
                 HttpClient client =
                         HttpClient.newBuilder()

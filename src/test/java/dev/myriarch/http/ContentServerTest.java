@@ -54,7 +54,7 @@ class ContentServerTest {
         Path file = file(content);
         return serve(_ ->
                 new ApiResponse.Content(
-                        ContentSource.ofFile(file, SharedRate.UNLIMITED),
+                        ContentSource.ofFile(file, BandwidthLimiter.UNLIMITED),
                         "application/gzip",
                         TAG,
                         Map.of("Content-Disposition", "attachment")));
@@ -187,7 +187,7 @@ class ContentServerTest {
         try (TestServer server =
                 serve(_ ->
                         new ApiResponse.Content(
-                                ContentSource.ofFile(large, SharedRate.UNLIMITED),
+                                ContentSource.ofFile(large, BandwidthLimiter.UNLIMITED),
                                 "application/octet-stream",
                                 "",
                                 Map.of()))) {
@@ -200,7 +200,7 @@ class ContentServerTest {
     @Test
     void aFileThatBecomesShorterCutsTheConnection() throws IOException {
         Path file = file("0123456789");
-        ContentSource before = ContentSource.ofFile(file, SharedRate.UNLIMITED);
+        ContentSource before = ContentSource.ofFile(file, BandwidthLimiter.UNLIMITED);
         Files.writeString(file, "01234");
         try (TestServer server =
                         serve(_ -> new ApiResponse.Content(before, "text/plain", "", Map.of()));

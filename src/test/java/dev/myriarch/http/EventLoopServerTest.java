@@ -45,7 +45,7 @@ class EventLoopServerTest {
     }
 
     /** Both ends of a connection, of which ours is watched by the loop. */
-    private final class Pair implements LoopGuest, AutoCloseable {
+    private final class Pair implements EventLoopHandler, AutoCloseable {
         final SocketChannel peer = SocketChannel.open(listener.getLocalAddress());
         final SocketTransport ours = new SocketTransport(listener.accept(), 1 << 14);
         final BlockingQueue<String> events = new LinkedBlockingQueue<>();

@@ -35,7 +35,9 @@ final class FileDownloadServerTest {
                 "/",
                 exchange ->
                         ContentSender.send(
-                                exchange, ContentSource.ofFile(file, SharedRate.UNLIMITED), ""));
+                                exchange,
+                                ContentSource.ofFile(file, BandwidthLimiter.UNLIMITED),
+                                ""));
         server.start();
         try {
             int port = server.getAddress().getPort();

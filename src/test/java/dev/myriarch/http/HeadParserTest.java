@@ -215,7 +215,7 @@ class HeadParserTest {
             assertThat(head.method()).isEqualTo("POST");
             assertThat(head.target().uri().getRawPath()).isEqualTo("/a/b%20c");
             assertThat(head.target().uri().getRawQuery()).isEqualTo("d=%C3%A4&e[]=1");
-            assertThat(head.framing()).isEqualTo(new Framing.Fixed(12));
+            assertThat(head.framing()).isEqualTo(new BodyFraming.Fixed(12));
             assertThat(head.headers().get("X-A")).containsExactly("b c", "");
             assertThat(head.close()).isFalse();
         }
@@ -255,7 +255,7 @@ class HeadParserTest {
     void chunkedIsComparedWithoutCase() throws IOException {
         RequestHead head =
                 parse("POST / HTTP/1.1\r\n" + HOST + "Transfer-Encoding: Chunked\r\n\r\n", 7);
-        assertThat(head.framing()).isEqualTo(new Framing.Chunked());
+        assertThat(head.framing()).isEqualTo(new BodyFraming.Chunked());
     }
 
     @Test

@@ -31,7 +31,7 @@ class HttpConnectionTest {
         }
 
         @Override
-        public void join(EventLoop loop, LoopGuest guest) {}
+        public void join(EventLoop loop, EventLoopHandler loopHandler) {}
 
         @Override
         public void rest() {}

@@ -49,7 +49,7 @@ class HttpMetricsServerTest {
                         List.of());
         server.http().createContext("/api", router).getFilters().add(metrics.requests("main"));
         server.http()
-                .createContext("/", Fallback::answer)
+                .createContext("/", FallbackResponses::answer)
                 .getFilters()
                 .add(metrics.requests("main"));
         metrics.watch("main", server.http());

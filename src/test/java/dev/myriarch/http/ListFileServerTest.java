@@ -42,7 +42,7 @@ class ListFileServerTest {
         ApiResponse early =
                 file(taker -> {
                     taker.take(Value.ofTexts(Map.of("name", "one")));
-                    throw new EndedEarlyException("the reader may not read on");
+                    throw new ResponseAbortedException("the reader may not read on");
                 });
         try (LogCapture log = LogCapture.of("dev.myriarch.http");
                 TestServer server = start(early);

@@ -52,7 +52,8 @@ final class ListFileTest {
                                         .filter(key -> !key.equals("0"))
                                         .collect(Collectors.toMap(key -> key, row)));
 
-        assertThatThrownBy(() -> items.forEach(sent::add)).isInstanceOf(EndedEarlyException.class);
+        assertThatThrownBy(() -> items.forEach(sent::add))
+                .isInstanceOf(ResponseAbortedException.class);
         assertThat(sent).isEqualTo(keys.subList(1, 2 * ListFile.PIECE).stream().map(row).toList());
     }
 

@@ -58,7 +58,7 @@ class RequestBodyTest {
     @MethodSource("refused")
     void refuses(Refused refused) {
         for (int piece : PIECES) {
-            RequestBody body = body(new Framing.Chunked(), refused.body(), piece);
+            RequestBody body = body(new BodyFraming.Chunked(), refused.body(), piece);
             assertThatThrownBy(body::readAllBytes)
                     .as("in pieces of %d", piece)
                     .isInstanceOfSatisfying(
@@ -72,7 +72,7 @@ class RequestBodyTest {
         String text = "3\r\nabc\r\nA;x=1;y=\"q\\\"\";z\r\n0123456789\r\n0\r\nTrailer: x\r\n\r\nGET";
         for (int piece : PIECES) {
             InputBuffer input = new InputBuffer(new PiecewiseSource(text, piece));
-            RequestBody body = RequestBody.of(new Framing.Chunked(), input, LIMITS, () -> {});
+            RequestBody body = RequestBody.of(new BodyFraming.Chunked(), input, LIMITS, () -> {});
             assertThat(text(body)).isEqualTo("abc0123456789");
             assertThat(body.finished()).isTrue();
             assertThat(input.next()).isEqualTo('G');
@@ -83,7 +83,7 @@ class RequestBodyTest {
     void aFixedBodyEndsAtItsLength() throws IOException {
         for (int piece : PIECES) {
             InputBuffer input = new InputBuffer(new PiecewiseSource("abcdefGET", piece));
-            RequestBody body = RequestBody.of(new Framing.Fixed(6), input, LIMITS, () -> {});
+            RequestBody body = RequestBody.of(new BodyFraming.Fixed(6), input, LIMITS, () -> {});
             assertThat(body.finished()).isFalse();
             assertThat(text(body)).isEqualTo("abcdef");
             assertThat(body.read()).isEqualTo(-1);
@@ -93,13 +93,13 @@ class RequestBodyTest {
 
     @Test
     void anEndBeforeTheLengthIsAnError() {
-        RequestBody body = body(new Framing.Fixed(6), "abc", 1);
+        RequestBody body = body(new BodyFraming.Fixed(6), "abc", 1);
         assertThatThrownBy(body::readAllBytes).hasMessageContaining("within the body");
     }
 
     @Test
     void anEndWithinAChunkIsAnError() {
-        RequestBody body = body(new Framing.Chunked(), "5\r\nabc", 1);
+        RequestBody body = body(new BodyFraming.Chunked(), "5\r\nabc", 1);
         assertThatThrownBy(body::readAllBytes).hasMessageContaining("within the body");
     }
 
@@ -108,7 +108,7 @@ class RequestBodyTest {
         AtomicInteger announced = new AtomicInteger();
         InputBuffer input = new InputBuffer(new PiecewiseSource("abc", 1));
         RequestBody body =
-                RequestBody.of(new Framing.Fixed(3), input, LIMITS, announced::incrementAndGet);
+                RequestBody.of(new BodyFraming.Fixed(3), input, LIMITS, announced::incrementAndGet);
         assertThat(announced).hasValue(0);
         assertThat(text(body)).isEqualTo("abc");
         assertThat(announced).hasValue(1);
@@ -116,7 +116,7 @@ class RequestBodyTest {
 
     @Test
     void aRequestWithoutBodyIsFinishedAtOnce() throws IOException {
-        RequestBody body = body(new Framing.None(), "GET", 1);
+        RequestBody body = body(new BodyFraming.None(), "GET", 1);
         assertThat(body.finished()).isTrue();
         assertThat(body.read()).isEqualTo(-1);
     }
@@ -125,7 +125,7 @@ class RequestBodyTest {
         return new String(body.readAllBytes(), StandardCharsets.ISO_8859_1);
     }
 
-    private static RequestBody body(Framing framing, String text, int piece) {
+    private static RequestBody body(BodyFraming framing, String text, int piece) {
         return RequestBody.of(
                 framing, new InputBuffer(new PiecewiseSource(text, piece)), LIMITS, () -> {});
     }

@@ -3,8 +3,8 @@ package dev.myriarch.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.MyriarchException;
+import dev.myriarch.testing.FragmentedInput;
 import dev.myriarch.testing.FuzzCorpus;
-import dev.myriarch.testing.Pieces;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -41,7 +41,7 @@ public class RequestHeadFuzzTest {
     }
 
     private static boolean accepts(byte[] input) {
-        return switch (Pieces.inEveryCut(input, RequestHeadFuzzTest::parse)) {
+        return switch (FragmentedInput.inEveryCut(input, RequestHeadFuzzTest::parse)) {
             case Outcome.Accepted(RequestHead head, String rest) -> {
                 checkBytes(latin1(input), head, rest);
                 checkPath(head);
@@ -57,7 +57,7 @@ public class RequestHeadFuzzTest {
         };
     }
 
-    private static Outcome parse(Pieces pieces) {
+    private static Outcome parse(FragmentedInput pieces) {
         InputBuffer input = new InputBuffer(pieces::read);
         try {
             RequestHead head = HeadParser.parse(input, LIMITS);
@@ -102,15 +102,15 @@ public class RequestHeadFuzzTest {
         assertThat(codings.size() + lengths.size()).isLessThanOrEqualTo(1);
         assertThat(values(fields, "host").size()).isBetween(head.minorVersion() == 1 ? 1 : 0, 1);
         switch (head.framing()) {
-            case Framing.Chunked _ -> {
+            case BodyFraming.Chunked _ -> {
                 assertThat(codings).singleElement().asString().isEqualToIgnoringCase("chunked");
                 assertThat(head.minorVersion()).isOne();
             }
-            case Framing.Fixed(long length) -> {
+            case BodyFraming.Fixed(long length) -> {
                 assertThat(lengths).singleElement().asString().matches("0*" + length);
                 assertThat(length).isBetween(1L, LIMITS.body().maxBytes());
             }
-            case Framing.None _ -> {
+            case BodyFraming.None _ -> {
                 assertThat(codings).isEmpty();
                 assertThat(lengths).allMatch(length -> length.matches("0+"));
             }
@@ -162,7 +162,7 @@ public class RequestHeadFuzzTest {
                         new HttpLimits.Head(1 << 20, 1 << 20, 100, LIMITS.head().readTimeout()));
         try {
             RequestHead second =
-                    HeadParser.parse(new InputBuffer(Pieces.whole(bytes)::read), generous);
+                    HeadParser.parse(new InputBuffer(FragmentedInput.whole(bytes)::read), generous);
             assertThat(second).isEqualTo(head);
         } catch (IOException refused) {
             throw new AssertionError("the copy is refused: " + text, refused);

@@ -47,7 +47,7 @@ class RouterServerTest {
                 (request, next) -> {
                     request.attribute(Integer.class, 42);
                     return request.header("X-Deny").isPresent()
-                            ? Problems.response(
+                            ? ProblemDocuments.response(
                                     ErrorCode.UNAUTHORIZED, "sign in", request.requestId())
                             : next.handle(request);
                 };

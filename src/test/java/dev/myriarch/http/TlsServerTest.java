@@ -113,7 +113,8 @@ class TlsServerTest {
         client.wrap(ByteBuffer.allocate(0), hello);
         SSLEngine engine = TlsFiles.identity(files.settings()).engine();
         AtomicInteger clockReads = new AtomicInteger();
-        HandshakeGate gate = new HandshakeGate(0, clockReads::incrementAndGet);
+        TlsHandshakeLimiter handshakeLimiter =
+                new TlsHandshakeLimiter(0, clockReads::incrementAndGet);
         try (ServerSocketChannel listener =
                         ServerSocketChannel.open()
                                 .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -121,7 +122,9 @@ class TlsServerTest {
             peer.write(hello.flip());
             Transport tls =
                     new TlsTransport(
-                            new SocketTransport(listener.accept(), 4096), () -> engine, gate);
+                            new SocketTransport(listener.accept(), 4096),
+                            () -> engine,
+                            handshakeLimiter);
             FutureTask<Boolean> opening =
                     new FutureTask<>(() -> {
                         tls.open();
@@ -131,7 +134,7 @@ class TlsServerTest {
             Await.until("it waits at the gate", WAIT, () -> clockReads.get() > 0);
 
             tls.kill();
-            gate.leave();
+            handshakeLimiter.leave();
 
             assertThatThrownBy(opening::get).hasCauseInstanceOf(IOException.class);
             assertThat(engine.getHandshakeSession()).isNull();
@@ -141,11 +144,12 @@ class TlsServerTest {
     @Test
     void aHandshakeThatFindsTheLineFullIsRefusedBeforeItsFirstByte() throws Exception {
         TlsFiles files = TlsFiles.in(folder);
-        HandshakeGate gate = new HandshakeGate(1, () -> 0);
-        for (int i = 0; i <= HandshakeGate.MAX_WAITING; i++) {
-            var _ = gate.begin("127.0.0.1");
+        TlsHandshakeLimiter handshakeLimiter = new TlsHandshakeLimiter(1, () -> 0);
+        for (int i = 0; i <= TlsHandshakeLimiter.MAX_WAITING; i++) {
+            var _ = handshakeLimiter.begin("127.0.0.1");
         }
-        TlsIdentity identity = new TlsIdentity(files.settings(), InstantSource.system(), gate);
+        TlsIdentity identity =
+                new TlsIdentity(files.settings(), InstantSource.system(), handshakeLimiter);
         try (TestServer server =
                         TestServer.start(HttpLimits.defaults(), identity, TlsServerTest::echo);
                 HttpClient client = http(files.client());
@@ -153,8 +157,8 @@ class TlsServerTest {
             assertThat(refused.getInputStream().read()).isEqualTo(-1);
             assertThat(server.http().stats().refused()).isEqualTo(1);
 
-            for (int i = 0; i <= HandshakeGate.MAX_WAITING; i++) {
-                gate.leave();
+            for (int i = 0; i <= TlsHandshakeLimiter.MAX_WAITING; i++) {
+                handshakeLimiter.leave();
             }
             assertThat(get(client, server).statusCode()).isEqualTo(200);
         }

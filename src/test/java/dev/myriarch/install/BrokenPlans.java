@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Ways in which a server that is broken or hostile changes a good plan. Every reader of plans has
- * to refuse each of them: {@link PlanText#parse} and both installers.
+ * to refuse each of them: {@link InstallPlanFormat#parse} and both installers.
  */
 public final class BrokenPlans {
     private BrokenPlans() {}
@@ -53,7 +53,10 @@ public final class BrokenPlans {
         texts.put("more lines than a plan has", plan + "updater.install=true\n".repeat(64));
         texts.put(
                 "more bytes than a plan has",
-                changed(plan, "collector.grant", "myrd_" + "a".repeat(PlanText.MOST_BYTES)));
+                changed(
+                        plan,
+                        "collector.grant",
+                        "myrd_" + "a".repeat(InstallPlanFormat.MOST_BYTES)));
         Map<String, byte[]> plans = new LinkedHashMap<>();
         texts.forEach((name, text) -> plans.put(name, text.getBytes(StandardCharsets.UTF_8)));
         byte[] zero = plan.getBytes(StandardCharsets.UTF_8);

@@ -66,7 +66,7 @@ final class InstallCommandsTest {
                 .isInstanceOfSatisfying(
                         RefusedException.class,
                         refused -> {
-                            Finding finding = refused.findings().getFirst();
+                            InstallProblem finding = refused.findings().getFirst();
                             assertThat(finding.code()).as(finding.message()).isEqualTo(code);
                             assertThat(finding.path()).isEqualTo(path);
                         });
@@ -150,7 +150,7 @@ final class InstallCommandsTest {
                         RefusedException.class,
                         refused -> {
                             assertThat(refused.findings())
-                                    .extracting(Finding::path)
+                                    .extracting(InstallProblem::path)
                                     .contains("platforms[0]", "collectorVersion");
                             if (value.length() > 4) {
                                 assertThat(refused.findings().toString()).doesNotContain(value);

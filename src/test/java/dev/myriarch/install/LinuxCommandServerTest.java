@@ -147,8 +147,8 @@ final class LinuxCommandServerTest {
                                 Optional.empty()),
                         Set.of(LINUX),
                         true);
-        return CommandText.of(
-                new CommandText.Facts(
+        return InstallCommandText.of(
+                new InstallCommandText.Facts(
                         "http://127.0.0.1:" + server.getAddress().getPort(),
                         new BundleName(SemanticVersion.parseStrict(version).orElseThrow(), LINUX),
                         sha256),
@@ -173,7 +173,7 @@ final class LinuxCommandServerTest {
     void theInstallerGetsEveryValueAsItIs(String shell) throws Exception {
         String command =
                 command("lab", "0.1.0", Sha256.hex(archive))
-                        .replace(CommandText.TOKEN_PLACEHOLDER, TOKEN);
+                        .replace(InstallCommandText.TOKEN_PLACEHOLDER, TOKEN);
         Run run = run(shell, command);
 
         assertThat(run.lines())
@@ -205,7 +205,7 @@ final class LinuxCommandServerTest {
                 run(
                         "sh",
                         command("lab", "0.1.0", good)
-                                .replace(CommandText.TOKEN_PLACEHOLDER, "myre_$(id)"));
+                                .replace(InstallCommandText.TOKEN_PLACEHOLDER, "myre_$(id)"));
         assertThat(strange.code()).isEqualTo(13);
         assertThat(requests).isEmpty();
 
@@ -213,14 +213,14 @@ final class LinuxCommandServerTest {
                 run(
                         "sh",
                         command("lab", "0.1.0", "ab".repeat(32))
-                                .replace(CommandText.TOKEN_PLACEHOLDER, TOKEN));
+                                .replace(InstallCommandText.TOKEN_PLACEHOLDER, TOKEN));
         assertThat(other.lines()).anyMatch(line -> line.startsWith("ERROR [checksum_mismatch]"));
         assertThat(other.code()).isEqualTo(31);
         Run sentAway =
                 run(
                         "sh",
                         command("lab", "0.9.9", good)
-                                .replace(CommandText.TOKEN_PLACEHOLDER, TOKEN));
+                                .replace(InstallCommandText.TOKEN_PLACEHOLDER, TOKEN));
         assertThat(sentAway.code()).isEqualTo(30);
         assertThat(requests).as("redirects are not followed").hasSize(2);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
-import dev.myriarch.myrctl.remote.Fields;
+import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.GitHttpServer;
@@ -99,16 +99,18 @@ class AssistantScenarioTest {
         /** What the server said: the line between the two marks. */
         Value data(String tool, Map<String, String> arguments) {
             Value answer = call(tool, arguments);
-            assertThat(Fields.text(answer, "isError"))
+            assertThat(ResponseFields.text(answer, "isError"))
                     .as("%s: %s", tool, answer)
                     .isEqualTo("false");
-            return Json.read(Fields.text(answer, "text").lines().toList().get(2));
+            return Json.read(ResponseFields.text(answer, "text").lines().toList().get(2));
         }
 
         String refusal(String tool, Map<String, String> arguments) {
             Value answer = call(tool, arguments);
-            assertThat(Fields.text(answer, "isError")).as("%s: %s", tool, answer).isEqualTo("true");
-            return Fields.text(answer, "text");
+            assertThat(ResponseFields.text(answer, "isError"))
+                    .as("%s: %s", tool, answer)
+                    .isEqualTo("true");
+            return ResponseFields.text(answer, "text");
         }
 
         @Override
@@ -127,8 +129,8 @@ class AssistantScenarioTest {
             String rollout;
             try (Assistant reader = new Assistant(python, server, "legacy")) {
                 Value hello = reader.next();
-                assertThat(Fields.text(hello, "version")).isEqualTo("2025-11-25");
-                assertThat(Fields.text(hello, "tools"))
+                assertThat(ResponseFields.text(hello, "version")).isEqualTo("2025-11-25");
+                assertThat(ResponseFields.text(hello, "tools"))
                         .contains("\"why\"", "\"what_breaks\"")
                         .doesNotContain("_rollout\"");
                 rollout = findOutWhy(reader, repository);
@@ -136,7 +138,7 @@ class AssistantScenarioTest {
             }
             try (Assistant operator =
                     new Assistant(python, server, "2026-07-28", "--allow-actions")) {
-                assertThat(Fields.text(operator.next(), "tools"))
+                assertThat(ResponseFields.text(operator.next(), "tools"))
                         .contains("\"pause_rollout\"")
                         .doesNotContain("approve");
                 pause(operator, rollout);
@@ -171,21 +173,26 @@ class AssistantScenarioTest {
             Await.until(
                     "both releases",
                     LIMIT,
-                    () -> Fields.list(assistant.data("releases", Map.of()), "items").size() == 2);
+                    () ->
+                            ResponseFields.list(assistant.data("releases", Map.of()), "items")
+                                            .size()
+                                    == 2);
 
             Value plan = assistant.data("plan", Map.of("branch", "slower"));
-            assertThat(Fields.text(plan, "revision")).isEqualTo(proposed);
-            assertThat(Fields.text(plan, "changed")).matches("[1-4]");
-            assertThat(Fields.text(plan, "fleets")).contains(FLEET, "77s");
+            assertThat(ResponseFields.text(plan, "revision")).isEqualTo(proposed);
+            assertThat(ResponseFields.text(plan, "changed")).matches("[1-4]");
+            assertThat(ResponseFields.text(plan, "fleets")).contains(FLEET, "77s");
             assertThat(assistant.refusal("plan", Map.of("branch", "nowhere"))).contains("nowhere");
 
             List<Value> changes =
-                    Fields.list(
+                    ResponseFields.list(
                             assistant.data(
                                     "what_breaks", Map.of("from", "0.149.0", "to", "0.999.0")),
                             "breakingChanges");
-            assertThat(Fields.text(changes.getFirst(), "component")).isEqualTo("exporter/otlp");
-            assertThat(Fields.text(changes.getFirst(), "usedBy")).contains(FLEET, "blueprints/");
+            assertThat(ResponseFields.text(changes.getFirst(), "component"))
+                    .isEqualTo("exporter/otlp");
+            assertThat(ResponseFields.text(changes.getFirst(), "usedBy"))
+                    .contains(FLEET, "blueprints/");
             assertThat(Json.write(changes.getLast())).contains("more are left out");
         }
     }
@@ -237,35 +244,35 @@ class AssistantScenarioTest {
         Map<String, String> live = Map.of("fleet", FLEET, "status", "waiting_approval");
         Value rollout =
                 Await.present("a rollout", LIMIT, () -> first(assistant.data("rollouts", live)));
-        Map<String, String> agent = Map.of("id", Fields.text(host, "id"));
-        Map<String, String> id = Map.of("id", Fields.text(rollout, "id"));
+        Map<String, String> agent = Map.of("id", ResponseFields.text(host, "id"));
+        Map<String, String> id = Map.of("id", ResponseFields.text(rollout, "id"));
 
-        assertThat(Fields.text(assistant.data("why", agent), "cause")).isNotEmpty();
-        assertThat(Fields.text(assistant.data("rollout", id), "waiting.code"))
+        assertThat(ResponseFields.text(assistant.data("why", agent), "cause")).isNotEmpty();
+        assertThat(ResponseFields.text(assistant.data("rollout", id), "waiting.code"))
                 .isEqualTo("approval");
         assertThat(first(assistant.data("rollout_agents", id))).isPresent();
         assertThat(
-                        Fields.text(
+                        ResponseFields.text(
                                 assistant.data(
                                         "comparison",
                                         Map.of(
                                                 "id",
-                                                Fields.text(host, "id"),
+                                                ResponseFields.text(host, "id"),
                                                 "from",
                                                 "desired",
                                                 "to",
                                                 "assigned")),
                                 "diff"))
                 .contains("gateway.example.net");
-        assertThat(Fields.text(assistant.data("agent", agent), "summary.state"))
+        assertThat(ResponseFields.text(assistant.data("agent", agent), "summary.state"))
                 .isEqualTo("waiting");
-        assertThat(Fields.list(assistant.data("events", agent), "items")).isNotEmpty();
+        assertThat(ResponseFields.list(assistant.data("events", agent), "items")).isNotEmpty();
         assistant.data("releases", Map.of());
-        return Fields.text(rollout, "id");
+        return ResponseFields.text(rollout, "id");
     }
 
     private static Optional<Value> first(Value page) {
-        return Fields.list(page, "items").stream().findFirst();
+        return ResponseFields.list(page, "items").stream().findFirst();
     }
 
     private static void pause(Assistant assistant, String rollout) {
@@ -274,7 +281,7 @@ class AssistantScenarioTest {
         assertThat(assistant.refusal("pause_rollout", action(rollout, "running")))
                 .contains("waiting_approval");
         assertThat(
-                        Fields.text(
+                        ResponseFields.text(
                                 assistant.data(
                                         "pause_rollout", action(rollout, "waiting_approval")),
                                 "status"))
@@ -286,8 +293,9 @@ class AssistantScenarioTest {
                                         "audit",
                                         Map.of("action", "rollout.pause", "result", "success")))
                         .orElseThrow();
-        assertThat(Fields.text(entry, "details.assistant")).isEqualTo("test-assistant");
-        assertThat(Fields.text(entry, "details.reason")).isEqualTo("Ada wants to look first");
+        assertThat(ResponseFields.text(entry, "details.assistant")).isEqualTo("test-assistant");
+        assertThat(ResponseFields.text(entry, "details.reason"))
+                .isEqualTo("Ada wants to look first");
     }
 
     private static Map<String, String> action(String rollout, String status) {

@@ -28,7 +28,7 @@ record CommandRun(int exitCode, String out, String err) {
         StringWriter err = new StringWriter();
         int exitCode =
                 Myrctl.run(
-                        new Surroundings(
+                        new CliContext(
                                 new PrintWriter(out),
                                 new PrintWriter(err),
                                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),

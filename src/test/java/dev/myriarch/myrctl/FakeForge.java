@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
-import dev.myriarch.myrctl.remote.Fields;
+import dev.myriarch.myrctl.remote.ResponseFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -85,7 +85,7 @@ final class FakeForge implements AutoCloseable {
         if (isList && method.equals("GET")) {
             return 200;
         }
-        String text = Fields.text(Json.read(body), "body");
+        String text = ResponseFields.text(Json.read(body), "body");
         if (isList && method.equals("POST")) {
             comments.put(++last, text);
             return 201;

@@ -23,7 +23,7 @@ final class PlanCommentTest {
                                 String.join(",", Collections.nCopies(400, issue)),
                                 "+a\\n".repeat(25_000));
 
-        String comment = PlanText.markdown(Json.read(plan), true);
+        String comment = PlanFormatter.markdown(Json.read(plan), true);
 
         assertThat(comment.length()).isLessThan(65_536);
         assertThat(comment)
@@ -40,12 +40,12 @@ final class PlanCommentTest {
                 """;
 
         assertThat(
-                        PlanText.text(Json.read(plan), false)
+                        PlanFormatter.text(Json.read(plan), false)
                                 .lines()
                                 .filter(line -> line.startsWith("! ")))
                 .singleElement()
                 .asString()
                 .contains("39 agents of gateways would change without a rollout", "joining: waves");
-        assertThat(PlanText.markdown(Json.read(plan), false)).containsOnlyOnce("⚠️");
+        assertThat(PlanFormatter.markdown(Json.read(plan), false)).containsOnlyOnce("⚠️");
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
-import dev.myriarch.myrctl.remote.Fields;
+import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
@@ -52,9 +52,9 @@ class PlanScenarioTest {
             // Larger than the body of any other request.
             next.write("notes.yaml", ("# " + "x".repeat(97) + "\n").repeat(15_000));
             Value plan = plan(server, next.folder(), 0);
-            assertThat(Fields.number(plan, "agents")).isEqualTo(AGENTS);
-            assertThat(Fields.list(plan, "losses")).isEmpty();
-            Map<String, Value> fleets = byName(Fields.list(plan, "fleets"));
+            assertThat(ResponseFields.number(plan, "agents")).isEqualTo(AGENTS);
+            assertThat(ResponseFields.list(plan, "losses")).isEmpty();
+            Map<String, Value> fleets = byName(ResponseFields.list(plan, "fleets"));
             assertThat(fleets.keySet())
                     .containsExactly("k8s-gateways", "linux-hosts", "windows-hosts");
 
@@ -65,22 +65,27 @@ class PlanScenarioTest {
                                 "the rollout of " + fleet,
                                 SOON,
                                 () ->
-                                        Fields.list(api.get("/rollouts?fleet=" + fleet), "items")
+                                        ResponseFields.list(
+                                                        api.get("/rollouts?fleet=" + fleet),
+                                                        "items")
                                                 .stream()
-                                                .map(each -> Fields.text(each, "id"))
+                                                .map(each -> ResponseFields.text(each, "id"))
                                                 .findFirst());
                 Value rollout = api.get("/rollouts/" + id);
-                assertThat(waves(Fields.list(rollout, "waves"), "counts.total"))
+                assertThat(waves(ResponseFields.list(rollout, "waves"), "counts.total"))
                         .as(fleet)
-                        .isEqualTo(waves(Fields.list(planned, "rollout.waves"), "agents"));
-                assertThat(changes(Fields.list(api.get("/rollouts/" + id + "/changes"), "items")))
+                        .isEqualTo(waves(ResponseFields.list(planned, "rollout.waves"), "agents"));
+                assertThat(
+                                changes(
+                                        ResponseFields.list(
+                                                api.get("/rollouts/" + id + "/changes"), "items")))
                         .as(fleet)
-                        .isEqualTo(changes(Fields.list(planned, "changes")));
+                        .isEqualTo(changes(ResponseFields.list(planned, "changes")));
             });
 
             saysWhoLosesTheFleet(server, next);
             next.write("broken.yaml", "kind: Fleet\n");
-            assertThat(Fields.list(plan(server, next.folder(), 1), "issues")).isNotEmpty();
+            assertThat(ResponseFields.list(plan(server, next.folder(), 1), "issues")).isNotEmpty();
         }
     }
 
@@ -95,10 +100,10 @@ class PlanScenarioTest {
                 "matchAttributes: {os.type: windows}",
                 "matchAttributes: {os.type: plan9}");
         Value plan = plan(server, next.folder(), 0);
-        Value loss = Fields.list(plan, "losses").getFirst();
-        assertThat(Fields.text(loss, "kind")).isEqualTo("no_fleet");
-        assertThat(Fields.text(loss, "fleet")).isEqualTo("windows-hosts");
-        assertThat(Fields.number(loss, "agents")).isEqualTo(members).isPositive();
+        Value loss = ResponseFields.list(plan, "losses").getFirst();
+        assertThat(ResponseFields.text(loss, "kind")).isEqualTo("no_fleet");
+        assertThat(ResponseFields.text(loss, "fleet")).isEqualTo("windows-hosts");
+        assertThat(ResponseFields.number(loss, "agents")).isEqualTo(members).isPositive();
         CommandRun text = run(server, "plan", next.folder().toString());
         assertThat(text.out())
                 .startsWith("! " + members + " agents of windows-hosts keep their configuration")
@@ -121,18 +126,21 @@ class PlanScenarioTest {
     }
 
     private static long count(ApiClient api, String address) {
-        return Fields.number(api.get(address), "total");
+        return ResponseFields.number(api.get(address), "total");
     }
 
     private static Map<String, Value> byName(List<Value> fleets) {
         Map<String, Value> byName = new TreeMap<>();
-        fleets.forEach(fleet -> byName.put(Fields.text(fleet, "name"), fleet));
+        fleets.forEach(fleet -> byName.put(ResponseFields.text(fleet, "name"), fleet));
         return byName;
     }
 
     private static List<String> waves(List<Value> waves, String agents) {
         return waves.stream()
-                .map(wave -> Fields.text(wave, "name") + " " + Fields.number(wave, agents))
+                .map(wave ->
+                        ResponseFields.text(wave, "name")
+                                + " "
+                                + ResponseFields.number(wave, agents))
                 .toList();
     }
 
@@ -141,9 +149,9 @@ class PlanScenarioTest {
                 .collect(
                         Collectors.toMap(
                                 each ->
-                                        Fields.text(each, "fromRef")
+                                        ResponseFields.text(each, "fromRef")
                                                 + " to "
-                                                + Fields.text(each, "toRef"),
-                                each -> Fields.number(each, "agents")));
+                                                + ResponseFields.text(each, "toRef"),
+                                each -> ResponseFields.number(each, "agents")));
     }
 }

@@ -3,7 +3,7 @@ package dev.myriarch.myrctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.json.Json;
-import dev.myriarch.myrctl.remote.Fields;
+import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.QuickstartCopy;
@@ -126,7 +126,7 @@ class ServerCommandsScenarioTest {
         FutureTask<Integer> login =
                 new FutureTask<>(() ->
                         Myrctl.run(
-                                new Surroundings(
+                                new CliContext(
                                         new PrintWriter(out),
                                         new PrintWriter(err),
                                         InputStream.nullInputStream(),
@@ -247,7 +247,7 @@ class ServerCommandsScenarioTest {
         assertThat(done("agent", "resync", host).out()).isNotBlank();
         assertThat(done("get", "fleets", "-o", "csv").out()).contains("\r\n" + FLEET + ",");
         String json = done("get", "fleets", "-o", "json").out();
-        assertThat(Fields.text(Json.read(json), "formatVersion")).isEqualTo("1.0");
+        assertThat(ResponseFields.text(Json.read(json), "formatVersion")).isEqualTo("1.0");
         refused(2, run("get", "agents", "--filter=nosuch=1"), "nosuch");
         refused(2, run("get", "flowers"), "choose from agents, fleets, ");
         CommandRun watched = run("get", "fleets", "--watch", "--timeout=3s", "-o=name");

@@ -98,9 +98,11 @@ class MessageBodiesTest {
     })
     void aChannelGetsWhatItAskedFor(
             String pattern, Severity least, NotificationEvent event, boolean taken) {
-        Route route = new Route(pattern.isEmpty() ? List.of() : List.of(pattern), least);
+        NotificationRoute route =
+                new NotificationRoute(pattern.isEmpty() ? List.of() : List.of(pattern), least);
         assertThat(route.takes(event)).isEqualTo(taken);
         assertThat(route.unknown()).isEmpty();
-        assertThat(new Route(List.of("rolout.*"), least).unknown()).containsExactly("rolout.*");
+        assertThat(new NotificationRoute(List.of("rolout.*"), least).unknown())
+                .containsExactly("rolout.*");
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.auth.AgentCredentials;
 import dev.myriarch.opamp.Admission.Verdict;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.LogCapture;
 import dev.myriarch.testing.SettableClock;
 import java.net.InetAddress;
@@ -27,10 +27,10 @@ class AdmissionTest {
             new AgentAuthentication.Accepted(
                     "token:1", Optional.of(new UUID(0, 1)), Map.of(), false);
 
-    private final SettableClock clock = new SettableClock(Fixture.NOW);
+    private final SettableClock clock = new SettableClock(DecisionFixtures.NOW);
     private AgentAuthentication answer = ACCEPTED;
     private int authentications;
-    private final Backlog backlog = new Backlog();
+    private final Backpressure backpressure = new Backpressure();
 
     private static InetAddress address(String text) {
         try {
@@ -44,22 +44,22 @@ class AdmissionTest {
         return new Admission(
                 new OpampSettings.Limits(connections, rate, perIp, perToken, 1024, 1024),
                 new AgentCredentials(
-                        new LastingTokens(_ -> {
+                        new FakeAgentAuthenticator(_ -> {
                             authentications++;
                             return answer;
                         }),
                         false),
-                backlog,
+                backpressure,
                 clock);
     }
 
-    private static Verdict ask(Admission admission, InetAddress client, Transport transport) {
+    private static Verdict ask(Admission admission, InetAddress client, OpampTransport transport) {
         return admission.admit(
                 client, Optional.of("Bearer x"), AgentCredentials.Certificate.None::new, transport);
     }
 
     private static Verdict ask(Admission admission) {
-        return ask(admission, CLIENT, Transport.WEBSOCKET);
+        return ask(admission, CLIENT, OpampTransport.WEBSOCKET);
     }
 
     private static Verdict.Refused refused(int status, long seconds, String reason) {
@@ -136,14 +136,16 @@ class AdmissionTest {
     @Test
     void aReplicaThatIsBehindLetsNewcomersInSlowly() {
         Admission admission = admission(100, 50, 100, 0);
-        IntStream.rangeClosed(0, Backlog.OVERLOAD_THRESHOLD).forEach(_ -> backlog.begin(0));
+        IntStream.rangeClosed(0, Backpressure.OVERLOAD_THRESHOLD)
+                .forEach(_ -> backpressure.begin(0));
 
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
         assertThat(ask(admission)).isEqualTo(refused(429, 5, "busy"));
-        assertThat(ask(admission, CLIENT, Transport.HTTP)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
         clock.advance(Duration.ofSeconds(1));
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
-        backlog.end(0);
+        backpressure.end(0);
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
     }
 
@@ -192,7 +194,7 @@ class AdmissionTest {
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
         assertThat(ask(admission)).isEqualTo(refused(429, 5, "rate_limited"));
-        assertThat(ask(admission, address("192.0.2.2"), Transport.HTTP))
+        assertThat(ask(admission, address("192.0.2.2"), OpampTransport.HTTP))
                 .isInstanceOf(Verdict.Admitted.class);
         clock.advance(Duration.ofSeconds(1));
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
@@ -202,12 +204,12 @@ class AdmissionTest {
     @Test
     void addressesOfOneNetworkOfVersionSixShareARate() {
         Admission admission = admission(100, 100, 1, 0);
-        ask(admission, address("2001:db8::1"), Transport.HTTP);
-        ask(admission, address("2001:db8::2"), Transport.HTTP);
+        ask(admission, address("2001:db8::1"), OpampTransport.HTTP);
+        ask(admission, address("2001:db8::2"), OpampTransport.HTTP);
 
-        assertThat(ask(admission, address("2001:db8::ffff:1"), Transport.HTTP))
+        assertThat(ask(admission, address("2001:db8::ffff:1"), OpampTransport.HTTP))
                 .isEqualTo(refused(429, 5, "rate_limited"));
-        assertThat(ask(admission, address("2001:db8:0:1::1"), Transport.HTTP))
+        assertThat(ask(admission, address("2001:db8:0:1::1"), OpampTransport.HTTP))
                 .isInstanceOf(Verdict.Admitted.class);
     }
 
@@ -217,7 +219,8 @@ class AdmissionTest {
         Verdict first = ask(admission);
         assertThat(ask(admission)).isEqualTo(refused(503, 30, "too_many"));
         assertThat(authentications).isEqualTo(1);
-        assertThat(ask(admission, CLIENT, Transport.HTTP)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
         ((Verdict.Admitted) first).ticket().release();
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
     }
@@ -247,9 +250,9 @@ class AdmissionTest {
             assertThat(ask(admission)).isEqualTo(refused(401, 0, "unauthorized"));
         }
         assertThat(ask(admission)).isEqualTo(refused(429, 6, "too_many_failures"));
-        assertThat(ask(admission, CLIENT, Transport.HTTP))
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
                 .isEqualTo(refused(429, 6, "too_many_failures"));
-        assertThat(ask(admission, address("192.0.2.2"), Transport.HTTP))
+        assertThat(ask(admission, address("192.0.2.2"), OpampTransport.HTTP))
                 .isEqualTo(refused(401, 0, "unauthorized"));
         // To present nothing is no guess, as health checks do.
         assertThat(
@@ -257,11 +260,12 @@ class AdmissionTest {
                                 CLIENT,
                                 Optional.empty(),
                                 AgentCredentials.Certificate.None::new,
-                                Transport.HTTP))
+                                OpampTransport.HTTP))
                 .isEqualTo(refused(401, 0, "unauthorized"));
 
         answer = ACCEPTED;
-        assertThat(ask(admission, CLIENT, Transport.HTTP)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
         answer = new AgentAuthentication.Refused();
         assertThat(ask(admission)).isEqualTo(refused(429, 6, "too_many_failures"));
         clock.advance(Duration.ofSeconds(6));
@@ -280,10 +284,12 @@ class AdmissionTest {
                 };
         Admission admission = admission(100, 100, 1, 0);
         for (int i = 0; i < 2; i++) {
-            assertThat(admission.admit(CLIENT, Optional.empty(), rejected, Transport.WEBSOCKET))
+            assertThat(
+                            admission.admit(
+                                    CLIENT, Optional.empty(), rejected, OpampTransport.WEBSOCKET))
                     .isEqualTo(refused(401, 0, "unauthorized"));
         }
-        assertThat(admission.admit(CLIENT, Optional.empty(), rejected, Transport.WEBSOCKET))
+        assertThat(admission.admit(CLIENT, Optional.empty(), rejected, OpampTransport.WEBSOCKET))
                 .isEqualTo(refused(429, 5, "rate_limited"));
         assertThat(verified).hasValue(2);
         assertThat(authentications).isZero();
@@ -304,7 +310,8 @@ class AdmissionTest {
         Admission admission = admission(100, 100, 100, 1);
         Verdict first = ask(admission);
         assertThat(ask(admission)).isEqualTo(refused(429, 30, "token_limit"));
-        assertThat(ask(admission, CLIENT, Transport.HTTP)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
         ((Verdict.Admitted) first).ticket().release();
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
         assertThat(admission.connections()).isEqualTo(1);
@@ -317,7 +324,7 @@ class AdmissionTest {
         try (LogCapture log = LogCapture.of("dev.myriarch.opamp")) {
             ask(admission);
             ask(admission);
-            ask(admission, address("192.0.2.2"), Transport.HTTP);
+            ask(admission, address("192.0.2.2"), OpampTransport.HTTP);
             clock.advance(Duration.ofHours(1));
             ask(admission);
             assertThat(log.lines())

@@ -51,8 +51,8 @@ class AnswerNowPgTest {
                     .map(Recording::agentMessage)
                     .toList();
 
-    private final AnsweringDesk quick = new AnsweringDesk(new Desk(QUICK), true);
-    private final AnsweringDesk plain = new AnsweringDesk(new Desk(PLAIN), false);
+    private final FastPathHarness quick = new FastPathHarness(new SessionHarness(QUICK), true);
+    private final FastPathHarness plain = new FastPathHarness(new SessionHarness(PLAIN), false);
 
     @AfterEach
     void close() {
@@ -66,7 +66,7 @@ class AnswerNowPgTest {
         PLAIN.close();
     }
 
-    private void both(Consumer<AnsweringDesk> step) {
+    private void both(Consumer<FastPathHarness> step) {
         step.accept(quick);
         step.accept(plain);
     }
@@ -88,12 +88,13 @@ class AnswerNowPgTest {
 
     /** A connection on which {@link #ONE} is known, wants nothing and is owed nothing. */
     private void settle() {
-        both(desk -> desk.say(heartbeat(ONE, 0).setAgentDescription(collector("edge-1")).build()));
+        both(harness ->
+                harness.say(heartbeat(ONE, 0).setAgentDescription(collector("edge-1")).build()));
     }
 
     private boolean isAnsweredNow(AgentToServer message) {
         int before = quick.answeredNow;
-        both(desk -> desk.say(message));
+        both(harness -> harness.say(message));
         assertThat(quick.takeSaid()).isEqualTo(plain.takeSaid());
         return quick.answeredNow > before;
     }
@@ -102,10 +103,10 @@ class AnswerNowPgTest {
     void aHeartbeatOfASettledAgentIsAnsweredNow() {
         settle();
         for (int sequence = 1; sequence < 10; sequence++) {
-            both(desk -> desk.clock().advance(Duration.ofSeconds(30)));
+            both(harness -> harness.clock().advance(Duration.ofSeconds(30)));
             assertThat(isAnsweredNow(heartbeat(ONE, sequence).build())).isTrue();
         }
-        both(desk -> desk.clock().advance(Duration.ofSeconds(30)));
+        both(harness -> harness.clock().advance(Duration.ofSeconds(30)));
         // Five minutes are over, and the stored agent is read again.
         assertThat(isAnsweredNow(heartbeat(ONE, 10).build())).isFalse();
         assertThat(isAnsweredNow(heartbeat(ONE, 11).build())).isTrue();
@@ -138,29 +139,29 @@ class AnswerNowPgTest {
     @Test
     void aRestartThatWaitedForAnOfferIsNotOverlooked() {
         settle();
-        both(desk -> {
-            desk.desk.desire(ONE, desk.desk.render("a: 1\n"));
-            desk.desk.store.requestRestart(ONE, desk.clock().instant());
-            desk.refresh(ONE);
+        both(harness -> {
+            harness.harness.desire(ONE, harness.harness.render("a: 1\n"));
+            harness.harness.store.requestRestart(ONE, harness.clock().instant());
+            harness.refresh(ONE);
         });
         assertThat(isAnsweredNow(heartbeat(ONE, 1).build())).isFalse();
         assertThat(isAnsweredNow(heartbeat(ONE, 2).build())).isFalse();
         assertThat(isAnsweredNow(heartbeat(ONE, 3).build())).isTrue();
-        assertThat(quick.desk.eventTypes(ONE)).endsWith("config_offered", "restart_sent");
+        assertThat(quick.harness.eventTypes(ONE)).endsWith("config_offered", "restart_sent");
     }
 
     @Test
     void aResyncThatCouldNotBeTakenIsNotOverlooked() {
         settle();
-        both(desk -> {
-            desk.desk.store.requestResync(ONE, desk.clock().instant());
-            desk.refresh(ONE);
-            desk.desk.database.setFailing(sql -> sql.startsWith("UPDATE"));
+        both(harness -> {
+            harness.harness.store.requestResync(ONE, harness.clock().instant());
+            harness.refresh(ONE);
+            harness.harness.database.setFailing(sql -> sql.startsWith("UPDATE"));
         });
         assertThat(isAnsweredNow(heartbeat(ONE, 1).build())).isFalse();
-        both(desk -> desk.desk.database.setAway(false));
+        both(harness -> harness.harness.database.setAway(false));
         assertThat(isAnsweredNow(heartbeat(ONE, 2).build())).isFalse();
-        assertThat(quick.desk.agent(ONE).upkeep().resyncRequested()).isEmpty();
+        assertThat(quick.harness.agent(ONE).upkeep().resyncRequested()).isEmpty();
         assertThat(isAnsweredNow(heartbeat(ONE, 3).build())).isTrue();
     }
 
@@ -171,45 +172,46 @@ class AnswerNowPgTest {
     private void settleUpdater(Map<String, String> attributes) {
         Map<String, String> all = new HashMap<>(attributes);
         all.put("service.name", Brand.UPDATER_SERVICE_NAME);
-        both(desk -> desk.say(updater(0).setAgentDescription(description(all)).build()));
+        both(harness -> harness.say(updater(0).setAgentDescription(description(all)).build()));
     }
 
     @Test
     void aPackageThatIsDueIsNotOverlooked() {
         settleUpdater(Map.of());
         assertThat(isAnsweredNow(updater(1).build())).isTrue();
-        both(desk -> {
-            desk.desk.packages.offer(ONE, "0.162.0", desk.clock().instant());
-            desk.refresh(ONE);
+        both(harness -> {
+            harness.harness.packages.offer(ONE, "0.162.0", harness.clock().instant());
+            harness.refresh(ONE);
         });
         assertThat(isAnsweredNow(updater(2).build())).as("it is sent").isFalse();
         assertThat(isAnsweredNow(updater(3).build())).isTrue();
-        both(desk -> desk.clock().advance(Duration.ofSeconds(60)));
+        both(harness -> harness.clock().advance(Duration.ofSeconds(60)));
         assertThat(isAnsweredNow(updater(4).build())).as("it is sent again").isFalse();
-        assertThat(quick.desk.eventTypes(ONE)).filteredOn("package_offered"::equals).hasSize(2);
+        assertThat(quick.harness.eventTypes(ONE)).filteredOn("package_offered"::equals).hasSize(2);
     }
 
     @Test
     void aLinkThatCouldNotBeStoredIsNotOverlooked() {
-        both(desk -> desk.desk.database.setFailing(sql -> sql.contains("SET linked_collector")));
+        both(harness ->
+                harness.harness.database.setFailing(sql -> sql.contains("SET linked_collector")));
         settleUpdater(Map.of(Brand.COLLECTOR_UID_ATTRIBUTE, "no uid"));
         assertThat(isAnsweredNow(updater(1).build())).isFalse();
-        both(desk -> desk.desk.database.setAway(false));
+        both(harness -> harness.harness.database.setAway(false));
         assertThat(isAnsweredNow(updater(2).build())).isFalse();
-        assertThat(quick.desk.eventTypes(ONE)).endsWith("updater_link_refused");
+        assertThat(quick.harness.eventTypes(ONE)).endsWith("updater_link_refused");
         assertThat(isAnsweredNow(updater(3).build())).isTrue();
     }
 
     @Test
     void aRefreshThatFailedIsStillDue() {
         settle();
-        both(desk -> {
-            desk.desk.store.delete(ONE);
-            desk.refresh(ONE);
-            desk.desk.database.setAway(true);
+        both(harness -> {
+            harness.harness.store.delete(ONE);
+            harness.refresh(ONE);
+            harness.harness.database.setAway(true);
         });
         assertThat(isAnsweredNow(heartbeat(ONE, 1).build())).isFalse();
-        both(desk -> desk.desk.database.setAway(false));
+        both(harness -> harness.harness.database.setAway(false));
         assertThat(isAnsweredNow(heartbeat(ONE, 2).build())).isFalse();
         assertThat(quick.session(ONE).isRefreshWanted()).isFalse();
     }
@@ -235,9 +237,9 @@ class AnswerNowPgTest {
     void anAgentThatAnotherConnectionTookOverIsNotAnsweredNow() {
         settle();
         OpampConnection older = quick.connection;
-        quick.connect(Desk.TOKEN);
+        quick.connect(SessionHarness.TOKEN);
         quick.say(heartbeat(ONE, 1).build());
-        assertThat(older.answerNow(AnsweringDesk.framed(heartbeat(ONE, 2).build()))).isEmpty();
+        assertThat(older.answerNow(FastPathHarness.framed(heartbeat(ONE, 2).build()))).isEmpty();
     }
 
     @ParameterizedTest
@@ -247,79 +249,81 @@ class AnswerNowPgTest {
         AgentAuthentication.Accepted credential =
                 new AgentAuthentication.Accepted(
                         "token:1", Optional.empty(), Map.of(), random.nextBoolean());
-        both(desk -> desk.connect(credential));
+        both(harness -> harness.connect(credential));
         RandomAgent agent = new RandomAgent(random);
         for (int step = 0; step < STEPS; step++) {
-            Consumer<AnsweringDesk> next =
+            Consumer<FastPathHarness> next =
                     random.nextInt(4) == 0 ? event(random, credential) : agent.next();
             both(next);
             assertThat(quick.takeSaid())
                     .as("seed %d, step %d", seed, step)
                     .isEqualTo(plain.takeSaid());
         }
-        both(desk -> desk.desk.manager.flushAll());
-        assertThat(quick.desk.rows()).as("seed %d", seed).isEqualTo(plain.desk.rows());
-        assertThat(quick.desk.bus.published())
+        both(harness -> harness.harness.manager.flushAll());
+        assertThat(quick.harness.rows()).as("seed %d", seed).isEqualTo(plain.harness.rows());
+        assertThat(quick.harness.bus.published())
                 .as("seed %d", seed)
-                .isEqualTo(plain.desk.bus.published());
-        assertThat(quick.desk.assigned).as("seed %d", seed).isEqualTo(plain.desk.assigned);
+                .isEqualTo(plain.harness.bus.published());
+        assertThat(quick.harness.assigned).as("seed %d", seed).isEqualTo(plain.harness.assigned);
         assertThat(quick.counted()).as("seed %d", seed).isEqualTo(plain.counted());
         assertThat(quick.answeredNow).as("seed %d", seed).isGreaterThan(STEPS / 10);
         assertThat(quick.declined).as("seed %d", seed).isGreaterThan(STEPS / 10);
     }
 
     /** Something that happens to an agent from outside its connection, or time that passes. */
-    private static Consumer<AnsweringDesk> event(
+    private static Consumer<FastPathHarness> event(
             Random random, AgentAuthentication.Accepted credential) {
         AgentId id = random.nextInt(4) == 0 ? TWO : ONE;
         String yaml = "a: %d\n".formatted(random.nextInt(3));
         String version = "0.16%d.0".formatted(random.nextInt(2));
         boolean pushed = random.nextBoolean();
         return switch (random.nextInt(18)) {
-            case 0, 1, 2, 3 -> desk -> desk.clock().advance(Duration.ofSeconds(30));
-            case 4 -> desk -> desk.clock().advance(Duration.ofSeconds(61));
-            case 5 -> desk -> desk.clock().advance(Duration.ofMinutes(5));
-            case 6 -> desk -> desk.desk.desired = Optional.of(desk.desk.render(yaml));
-            case 7 -> desk -> desk.desire(id, yaml);
-            case 8 -> desk -> desk.push(id);
+            case 0, 1, 2, 3 -> harness -> harness.clock().advance(Duration.ofSeconds(30));
+            case 4 -> harness -> harness.clock().advance(Duration.ofSeconds(61));
+            case 5 -> harness -> harness.clock().advance(Duration.ofMinutes(5));
+            case 6 ->
+                    harness -> harness.harness.desired = Optional.of(harness.harness.render(yaml));
+            case 7 -> harness -> harness.desire(id, yaml);
+            case 8 -> harness -> harness.push(id);
             case 9 ->
-                    desk -> {
-                        desk.desk.store.requestRestart(id, desk.clock().instant());
+                    harness -> {
+                        harness.harness.store.requestRestart(id, harness.clock().instant());
                         if (pushed) {
-                            desk.push(id);
+                            harness.push(id);
                         } else {
-                            desk.refresh(id);
+                            harness.refresh(id);
                         }
                     };
             case 10 ->
-                    desk -> {
-                        desk.desk.store.requestResync(id, desk.clock().instant());
-                        desk.refresh(id);
+                    harness -> {
+                        harness.harness.store.requestResync(id, harness.clock().instant());
+                        harness.refresh(id);
                     };
             case 11 ->
-                    desk -> {
-                        desk.desk.store.delete(id);
-                        desk.refresh(id);
+                    harness -> {
+                        harness.harness.store.delete(id);
+                        harness.refresh(id);
                     };
-            case 12 -> desk -> desk.desk.bridgeManaged ^= true;
-            case 13 -> desk -> desk.desk.assignmentFails ^= true;
-            case 14 -> desk -> desk.connect(credential);
+            case 12 -> harness -> harness.harness.bridgeManaged ^= true;
+            case 13 -> harness -> harness.harness.assignmentFails ^= true;
+            case 14 -> harness -> harness.connect(credential);
             case 15, 16 ->
-                    desk -> {
-                        desk.offerPackage(id, version);
+                    harness -> {
+                        harness.offerPackage(id, version);
                         if (pushed) {
-                            desk.push(id);
+                            harness.push(id);
                         } else {
-                            desk.refresh(id);
+                            harness.refresh(id);
                         }
                     };
-            default -> desk -> desk.rivalAppeared(id);
+            default -> harness -> harness.rivalAppeared(id);
         };
     }
 
     /** What agents may say, most of the time heartbeats. */
     private static final class RandomAgent {
-        private static final long PACKAGES = Fixture.CAPABILITIES | Capabilities.ACCEPTS_PACKAGES;
+        private static final long PACKAGES =
+                DecisionFixtures.CAPABILITIES | CapabilityBits.ACCEPTS_PACKAGES;
 
         private final Random random;
         private long sequence;
@@ -328,21 +332,21 @@ class AnswerNowPgTest {
             this.random = random;
         }
 
-        Consumer<AnsweringDesk> next() {
+        Consumer<FastPathHarness> next() {
             AgentId id = random.nextInt(12) == 0 ? TWO : ONE;
             sequence += random.nextInt(10) == 0 ? random.nextInt(-1, 3) : 1;
             boolean away = random.nextInt(20) == 0;
             if (random.nextInt(30) == 0) {
                 byte[] nonsense = new byte[random.nextInt(300)];
                 random.nextBytes(nonsense);
-                return desk -> desk.say(nonsense);
+                return harness -> harness.say(nonsense);
             }
             AgentToServer message =
                     random.nextInt(4) > 0 ? heartbeat(id, sequence).build() : report(id);
-            return desk -> {
-                desk.desk.database.setAway(away);
-                desk.say(message);
-                desk.desk.database.setAway(false);
+            return harness -> {
+                harness.harness.database.setAway(away);
+                harness.say(message);
+                harness.harness.database.setAway(false);
             };
         }
 

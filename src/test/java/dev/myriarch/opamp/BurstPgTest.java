@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.Reported;
 import dev.myriarch.auth.AgentAuthenticator.AgentAuthentication;
-import dev.myriarch.base.CrowdMeter;
+import dev.myriarch.base.BurstDetector;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.opamp.proto.AgentDescription;
 import dev.myriarch.opamp.proto.AgentToServer;
@@ -35,8 +35,8 @@ class BurstPgTest {
     private static final TestDatabase FIRST = TestDatabase.create();
     private static final TestDatabase SECOND = TestDatabase.create();
 
-    private final AnsweringDesk together = new AnsweringDesk(new Desk(FIRST), false);
-    private final AnsweringDesk apart = new AnsweringDesk(new Desk(SECOND), false);
+    private final FastPathHarness together = new FastPathHarness(new SessionHarness(FIRST), false);
+    private final FastPathHarness apart = new FastPathHarness(new SessionHarness(SECOND), false);
 
     @AfterEach
     void close() {
@@ -57,7 +57,7 @@ class BurstPgTest {
     }
 
     private void burst(List<AgentToServer> messages) {
-        together.connection.burst(messages.stream().map(AnsweringDesk::framed).toList());
+        together.connection.burst(messages.stream().map(FastPathHarness::framed).toList());
     }
 
     private static AgentToServer health(AgentId id, long sequence) {
@@ -67,8 +67,8 @@ class BurstPgTest {
     }
 
     /** Without what tells connections apart, and how often a content was stored on the way. */
-    private static List<String> rows(AnsweringDesk desk) {
-        return desk.desk.rows().stream()
+    private static List<String> rows(FastPathHarness harness) {
+        return harness.harness.rows().stream()
                 .map(row -> row.replaceAll("\"(connection_id|times_stored)\": [^,}]*", ""))
                 .toList();
     }
@@ -98,13 +98,13 @@ class BurstPgTest {
     @Test
     void theReportsOfAChangeAreOneUpdate() {
         recorded("000", "012").forEach(together::say);
-        together.desk.database.takeStatements();
+        together.harness.database.takeStatements();
         List<AgentToServer> change = recorded("015", "021");
 
         burst(change);
 
         assertThat(change).hasSize(4);
-        assertThat(together.desk.database.takeStatements())
+        assertThat(together.harness.database.takeStatements())
                 .filteredOn(sql -> sql.startsWith("UPDATE") || sql.startsWith("BEGIN"))
                 .hasSize(2);
     }
@@ -112,25 +112,25 @@ class BurstPgTest {
     @Test
     void aFailureInTheMiddleOfABurstIsMarkedAndTold() {
         recorded("000", "023").forEach(together::say);
-        together.desk.desire(Replay.SUPERVISOR, Replay.offered("026"));
+        together.harness.desire(Replay.SUPERVISOR, Replay.offered("026"));
         together.refresh(Replay.SUPERVISOR);
 
         burst(recorded("026", "038"));
 
-        assertThat(together.desk.agent(Replay.SUPERVISOR).assignment().failed())
+        assertThat(together.harness.agent(Replay.SUPERVISOR).assignment().failed())
                 .contains(Replay.offered("026"));
-        assertThat(together.desk.eventTypes(Replay.SUPERVISOR))
+        assertThat(together.harness.eventTypes(Replay.SUPERVISOR))
                 .contains("config_failed", "health_changed");
     }
 
     @Test
     void healthFromBeforeAStatusIsStoredAsEarlier() {
         recorded("000", "004").forEach(together::say);
-        together.desk.database.setBefore(_ -> together.clock().advance(Duration.ofMillis(1)));
+        together.harness.database.setBefore(_ -> together.clock().advance(Duration.ofMillis(1)));
 
         burst(List.of(health(Replay.SUPERVISOR, 3), recorded("006", "006").getFirst()));
 
-        Reported reported = together.desk.agent(Replay.SUPERVISOR).reported();
+        Reported reported = together.harness.agent(Replay.SUPERVISOR).reported();
         assertThat(reported.healthAt().orElseThrow())
                 .isBefore(reported.remoteConfig().orElseThrow().at());
     }
@@ -140,27 +140,27 @@ class BurstPgTest {
         AgentToServer first = recorded("000", "000").getFirst();
         together.say(first);
         AgentSession original = together.session(Replay.SUPERVISOR);
-        Reported before = together.desk.agent(Replay.SUPERVISOR).reported();
-        Conversation copy = together.desk.websocket();
+        Reported before = together.harness.agent(Replay.SUPERVISOR).reported();
+        OpampConversation copy = together.harness.websocket();
         AgentDescription elsewhere =
                 AgentDescription.newBuilder()
                         .addNonIdentifyingAttributes(AgentMessages.attribute("host.name", "copy"))
                         .build();
 
         // A starting supervisor gets its new UID from the second response on.
-        Desk.answer(copy, first.toBuilder().setAgentDescription(elsewhere).build());
+        SessionHarness.answer(copy, first.toBuilder().setAgentDescription(elsewhere).build());
         for (AgentToServer message :
                 List.of(health(Replay.SUPERVISOR, 1), health(Replay.SUPERVISOR, 2))) {
-            assertThat(Desk.answer(copy, message).hasAgentIdentification()).isTrue();
+            assertThat(SessionHarness.answer(copy, message).hasAgentIdentification()).isTrue();
         }
 
         assertThat(together.session(Replay.SUPERVISOR)).isSameAs(original);
-        assertThat(together.desk.agent(Replay.SUPERVISOR).reported()).isEqualTo(before);
+        assertThat(together.harness.agent(Replay.SUPERVISOR).reported()).isEqualTo(before);
     }
 
     @Test
     void aGatewayHasNoBurstsAndSoNoPauses() {
-        byte[] report = AnsweringDesk.framed(health(Replay.SUPERVISOR, 1));
+        byte[] report = FastPathHarness.framed(health(Replay.SUPERVISOR, 1));
         assertThat(together.connection.beginsBurst(report)).isTrue();
 
         together.connect(
@@ -174,16 +174,16 @@ class BurstPgTest {
         Duration delay =
                 Await.present("a report under load", Duration.ofMinutes(1), this::delayUnderLoad);
 
-        assertThat(delay).isGreaterThanOrEqualTo(Beat.MIN_DELAY);
+        assertThat(delay).isGreaterThanOrEqualTo(ReportBatchWindow.MIN_DELAY);
     }
 
     /** Empty when the load, which is counted per second, expired during the measurement. */
     private Optional<Duration> delayUnderLoad() {
-        byte[] report = AnsweringDesk.framed(health(Replay.SUPERVISOR, 1));
-        Beat beat = together.desk.manager.backpressure().batchWindow();
+        byte[] report = FastPathHarness.framed(health(Replay.SUPERVISOR, 1));
+        ReportBatchWindow batchWindow = together.harness.manager.backpressure().batchWindow();
         try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int other = 0; other < 2 * CrowdMeter.THRESHOLD; other++) {
-                Future<Boolean> _ = others.submit(() -> beat.new Member().await());
+            for (int other = 0; other < 2 * BurstDetector.THRESHOLD; other++) {
+                Future<Boolean> _ = others.submit(() -> batchWindow.new Member().await());
             }
         }
         // A new thread has no unpark permit left from earlier work, which would end the wait.
@@ -196,17 +196,17 @@ class BurstPgTest {
                                 },
                                 Thread::startVirtualThread)
                         .join();
-        return beat.isActive() ? Optional.of(delay) : Optional.empty();
+        return batchWindow.isActive() ? Optional.of(delay) : Optional.empty();
     }
 
     @Test
     void theRestOfABurstDoesNotCountOnceItsCredentialHasEnded() {
-        together.desk.database.setBefore(
+        together.harness.database.setBefore(
                 _ -> together.connection.credentialEnded(Presence.Ending.ofToken()));
 
         burst(recorded("000", "006"));
 
-        assertThat(together.desk.eventTypes(Replay.SUPERVISOR)).containsExactly("registered");
+        assertThat(together.harness.eventTypes(Replay.SUPERVISOR)).containsExactly("registered");
     }
 
     @Test
@@ -231,11 +231,11 @@ class BurstPgTest {
     void aBurstThatCannotBeStoredIsAskedForAgain() {
         recorded("000", "012").forEach(together::say);
         List<AgentToServer> change = recorded("015", "021");
-        together.desk.database.setBefore(_ -> {
+        together.harness.database.setBefore(_ -> {
             throw new IllegalStateException("no connection to the database");
         });
         burst(change);
-        together.desk.database.setBefore(_ -> {});
+        together.harness.database.setBefore(_ -> {});
         assertThat(together.takeSaid().getLast()).contains("Unavailable");
 
         together.say(
@@ -269,7 +269,7 @@ class BurstPgTest {
         assertThat(said.subList(0, 296)).noneMatch(answer -> answer.contains("Unavailable"));
         assertThat(said.getLast()).contains("Unavailable");
         // The first contact was a change too, and the limit ends in the middle of a burst.
-        assertThat(together.desk.agent(Replay.SUPERVISOR).reported().health())
+        assertThat(together.harness.agent(Replay.SUPERVISOR).reported().health())
                 .asString()
                 .contains("failure 299");
     }

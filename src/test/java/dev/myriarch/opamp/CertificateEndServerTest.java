@@ -13,7 +13,7 @@ import dev.myriarch.opamp.proto.AgentToServer;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class CertificateEndServerTest {
         replica =
                 new TestReplica(
                         DATABASE.database(),
-                        LastingTokens.everybody("none"),
+                        FakeAgentAuthenticator.everybody("none"),
                         new DirectBus(),
                         clock,
                         TestSettings.of("r1"),

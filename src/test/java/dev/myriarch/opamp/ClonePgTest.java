@@ -36,11 +36,11 @@ class ClonePgTest {
     private static final Duration BACKOFF = Duration.ofSeconds(2);
     private static final int MANY = 40;
 
-    private final Desk desk = new Desk(DATABASE);
+    private final SessionHarness harness = new SessionHarness(DATABASE);
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -52,32 +52,32 @@ class ClonePgTest {
     private final class Machine {
         private AgentId id = ID;
         private long sequence;
-        private Conversation conversation = desk.websocket();
+        private OpampConversation conversation = harness.websocket();
 
         /** The first message of all; a supervisor that restarts begins so as well. */
         ServerToAgent start() {
             sequence = 0;
-            conversation = desk.websocket();
+            conversation = harness.websocket();
             return say(true);
         }
 
         /** Comes back after it was displaced, as clients do: without a description. */
         ServerToAgent reconnect() {
-            conversation = desk.websocket();
+            conversation = harness.websocket();
             return say(false);
         }
 
         /** The same where it may be displaced before it has an answer. */
         void knock() {
-            conversation = desk.websocket();
+            conversation = harness.websocket();
             if (conversation.receive(message().build())
-                    instanceof Conversation.Reply.Answer(ServerToAgent answer)) {
+                    instanceof OpampConversation.Reply.Answer(ServerToAgent answer)) {
                 obey(answer);
             }
         }
 
         void report(boolean healthy) {
-            Desk.answer(
+            SessionHarness.answer(
                     conversation,
                     message()
                             .setHealth(
@@ -99,7 +99,7 @@ class ClonePgTest {
                                 .addNonIdentifyingAttributes(attribute("service.name", "otelcol"))
                                 .addNonIdentifyingAttributes(attribute("host.name", "localhost")));
             }
-            ServerToAgent answer = Desk.answer(conversation, message.build());
+            ServerToAgent answer = SessionHarness.answer(conversation, message.build());
             obey(answer);
             return answer;
         }
@@ -119,7 +119,7 @@ class ClonePgTest {
     /** Both take turns until one of them is told to be another agent; says how often. */
     private int fight(Machine one, Machine other) {
         for (int i = 0; i < MANY; i++) {
-            desk.clock.advance(BACKOFF);
+            harness.clock.advance(BACKOFF);
             Machine next = i % 2 == 0 ? one : other;
             if (next.reconnect().hasAgentIdentification()) {
                 return i;
@@ -134,7 +134,7 @@ class ClonePgTest {
         Machine original = new Machine();
         original.start();
         for (int i = 0; i < 100; i++) {
-            desk.clock.advance(Duration.ofSeconds(30));
+            harness.clock.advance(Duration.ofSeconds(30));
             original.say(false);
         }
         Machine copy = new Machine();
@@ -145,11 +145,11 @@ class ClonePgTest {
 
         assertThat(copy.say(true).hasErrorResponse()).isFalse();
         assertThat(original.say(false).hasAgentIdentification()).isFalse();
-        assertThat(desk.agents()).isEqualTo(2);
-        assertThat(desk.agent(copy.id).connection().online()).isTrue();
-        assertThat(desk.agent(ID).connection().online()).isTrue();
-        assertThat(desk.eventTypes(ID)).containsOnlyOnce("identity_conflict");
-        assertThat(desk.audited())
+        assertThat(harness.agents()).isEqualTo(2);
+        assertThat(harness.agent(copy.id).connection().online()).isTrue();
+        assertThat(harness.agent(ID).connection().online()).isTrue();
+        assertThat(harness.eventTypes(ID)).containsOnlyOnce("identity_conflict");
+        assertThat(harness.audited())
                 .extracting(AuditEvent::action)
                 .containsExactly("agent.identity_conflict");
         assertThat(fight(original, copy)).isEqualTo(MANY);
@@ -166,9 +166,9 @@ class ClonePgTest {
         original.report(true);
         Machine copy = new Machine();
         copy.reconnect();
-        AgentSession older = desk.sessions.find(ID).orElseThrow();
+        AgentSession older = harness.sessions.find(ID).orElseThrow();
         List<CompletableFuture<Void>> back = new ArrayList<>();
-        desk.database.setBefore(sql -> {
+        harness.database.setBefore(sql -> {
             if (sql.contains("given.healthy") && back.isEmpty()) {
                 CompletableFuture<Void> comesBack =
                         CompletableFuture.runAsync(
@@ -187,7 +187,7 @@ class ClonePgTest {
         copy.report(false);
         back.forEach(CompletableFuture::join);
         assertThat(back).isNotEmpty();
-        assertThat(desk.agent(ID).reported().healthy()).contains(true);
+        assertThat(harness.agent(ID).reported().healthy()).contains(true);
     }
 
     @Test
@@ -198,7 +198,7 @@ class ClonePgTest {
         Machine copy = new Machine();
         copy.start();
         List<Machine> turns = new ArrayList<>(List.of(copy, original, copy, original, copy));
-        desk.database.setBefore(sql -> {
+        harness.database.setBefore(sql -> {
             if (sql.contains("SET online = TRUE") && !turns.isEmpty()) {
                 turns.removeFirst().knock();
             }
@@ -230,7 +230,7 @@ class ClonePgTest {
         Machine kept = one.id.equals(ID) ? one : other;
         AgentId given = stubborn.id;
         for (int i = 0; i < 5; i++) {
-            desk.clock.advance(Duration.ofMinutes(1));
+            harness.clock.advance(Duration.ofMinutes(1));
             stubborn.id = ID;
             stubborn.say(false);
             assertThat(stubborn.id).isEqualTo(given);
@@ -247,20 +247,20 @@ class ClonePgTest {
         Machine machine = new Machine();
         machine.start();
         for (int i = 0; i < MANY; i++) {
-            desk.clock.advance(Duration.ofSeconds(1));
+            harness.clock.advance(Duration.ofSeconds(1));
             // Some messages went into a connection that was dead already.
             machine.sequence += i % 3;
             assertThat(machine.reconnect().hasAgentIdentification()).isFalse();
             assertThat(machine.say(true).hasAgentIdentification()).isFalse();
         }
-        assertThat(desk.eventTypes(ID)).doesNotContain("identity_conflict");
+        assertThat(harness.eventTypes(ID)).doesNotContain("identity_conflict");
     }
 
     @Test
     void aMachineThatRestartsAgainAndAgainIsNoClone() {
         Machine machine = new Machine();
         for (int i = 0; i < MANY; i++) {
-            desk.clock.advance(Duration.ofSeconds(1));
+            harness.clock.advance(Duration.ofSeconds(1));
             assertThat(machine.start().hasAgentIdentification()).isFalse();
             assertThat(machine.say(false).hasAgentIdentification()).isFalse();
         }
@@ -273,7 +273,7 @@ class ClonePgTest {
         one.start();
         one.sequence = 1000;
         for (int i = 0; i < MANY; i++) {
-            desk.clock.advance(Duration.ofSeconds(36));
+            harness.clock.advance(Duration.ofSeconds(36));
             assertThat((i % 2 == 0 ? other : one).reconnect().hasAgentIdentification()).isFalse();
         }
     }
@@ -287,8 +287,12 @@ class ClonePgTest {
                             .addNonIdentifyingAttributes(attribute("service.name", "otelcol"))
                             .addNonIdentifyingAttributes(attribute("host.name", "localhost")));
         }
-        return Desk.answer(
-                desk.conversation(Desk.TOKEN, address, Transport.HTTP, new Desk.Sent()),
+        return SessionHarness.answer(
+                harness.conversation(
+                        SessionHarness.TOKEN,
+                        address,
+                        OpampTransport.HTTP,
+                        new SessionHarness.Sent()),
                 message.build());
     }
 
@@ -306,13 +310,13 @@ class ClonePgTest {
 
         copy.id = ID;
         copy.say(true);
-        assertThat(desk.agent(ID).connection().online()).isTrue();
+        assertThat(harness.agent(ID).connection().online()).isTrue();
         copy.id = given;
         copy.say(true);
 
-        assertThat(desk.agent(given).connection().online()).isTrue();
-        assertThat(desk.agent(ID).connection().online()).isFalse();
-        assertThat(desk.agent(ID).connection().cause()).contains(DisconnectCause.AGENT);
+        assertThat(harness.agent(given).connection().online()).isTrue();
+        assertThat(harness.agent(ID).connection().online()).isFalse();
+        assertThat(harness.agent(ID).connection().cause()).contains(DisconnectCause.AGENT);
     }
 
     @Test
@@ -324,18 +328,18 @@ class ClonePgTest {
         int rounds = 0;
         while (!answer.hasAgentIdentification() && rounds < MANY) {
             rounds++;
-            desk.clock.advance(Duration.ofSeconds(15));
+            harness.clock.advance(Duration.ofSeconds(15));
             assertThat(poll("192.0.2.1", ID, 100 + rounds, false).hasAgentIdentification())
                     .isFalse();
-            desk.clock.advance(Duration.ofSeconds(15));
+            harness.clock.advance(Duration.ofSeconds(15));
             answer = poll("192.0.2.2", ID, rounds, true);
         }
         assertThat(rounds).isLessThan(6);
         ByteString given = answer.getAgentIdentification().getNewInstanceUid();
         AgentId copy = AgentId.ofBytes(given.toByteArray()).orElseThrow();
         assertThat(poll("192.0.2.2", copy, rounds + 1, true).hasErrorResponse()).isFalse();
-        assertThat(desk.agents()).isEqualTo(2);
-        assertThat(desk.agent(ID).upkeep().conflict().orElseThrow().reason())
+        assertThat(harness.agents()).isEqualTo(2);
+        assertThat(harness.agent(ID).upkeep().conflict().orElseThrow().reason())
                 .contains("poll with this instance UID");
     }
 
@@ -344,23 +348,23 @@ class ClonePgTest {
         Machine machine = new Machine();
         machine.start();
         machine.sequence = 500;
-        assertThat(machine.say(false).getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(machine.say(false).getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         assertThat(machine.say(true).getFlags()).isZero();
         // The snapshot was taken when it counted 40; its old connection is half open still.
         machine.sequence = 40;
         ServerToAgent answer = machine.reconnect();
         assertThat(answer.hasAgentIdentification()).isFalse();
-        assertThat(answer.getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(answer.getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         assertThat(machine.say(true).getFlags()).isZero();
 
         poll("192.0.2.1", new AgentId(new UUID(1, 2)), 0, true);
         poll("192.0.2.1", new AgentId(new UUID(1, 2)), 500, true);
         answer = poll("192.0.2.1", new AgentId(new UUID(1, 2)), 40, false);
         assertThat(answer.hasAgentIdentification()).isFalse();
-        assertThat(answer.getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(answer.getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         assertThat(poll("192.0.2.1", new AgentId(new UUID(1, 2)), 41, true).getFlags()).isZero();
-        assertThat(desk.eventTypes(ID)).doesNotContain("identity_conflict");
-        assertThat(desk.agents()).isEqualTo(2);
+        assertThat(harness.eventTypes(ID)).doesNotContain("identity_conflict");
+        assertThat(harness.agents()).isEqualTo(2);
     }
 
     @Test
@@ -368,17 +372,18 @@ class ClonePgTest {
         Machine machine = new Machine();
         machine.start();
         for (int i = 0; i < MANY; i++) {
-            desk.clock.advance(Duration.ofSeconds(1));
+            harness.clock.advance(Duration.ofSeconds(1));
             machine.reconnect();
             machine.conversation.end(Presence.Ending.of(DisconnectCause.NETWORK));
         }
-        assertThat(desk.eventTypes(ID)).containsExactly("registered", "connected", "disconnected");
-        desk.manager.flushEvents();
-        assertThat(desk.eventTypes(ID)).hasSize(3);
-        desk.clock.advance(Duration.ofMinutes(1));
-        desk.manager.flushEvents();
-        desk.manager.flushEvents();
-        List<AgentEvent> events = AgentEvents.latest(desk.store, ID, MANY).reversed();
+        assertThat(harness.eventTypes(ID))
+                .containsExactly("registered", "connected", "disconnected");
+        harness.manager.flushEvents();
+        assertThat(harness.eventTypes(ID)).hasSize(3);
+        harness.clock.advance(Duration.ofMinutes(1));
+        harness.manager.flushEvents();
+        harness.manager.flushEvents();
+        List<AgentEvent> events = AgentEvents.latest(harness.store, ID, MANY).reversed();
         assertThat(events)
                 .extracting(AgentEvent::type)
                 .containsExactly(
@@ -389,6 +394,6 @@ class ClonePgTest {
         assertThat(events.getLast().text())
                 .isEqualTo("the connection was lost (39 times within a minute)");
         assertThat(Optional.of(events.getLast().at()))
-                .isEqualTo(desk.agent(ID).connection().disconnectedAt());
+                .isEqualTo(harness.agent(ID).connection().disconnectedAt());
     }
 }

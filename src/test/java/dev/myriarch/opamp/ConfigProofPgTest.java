@@ -33,12 +33,12 @@ class ConfigProofPgTest {
     private static final AgentId SUPERVISOR =
             AgentId.parse("01a22a62-1ef2-7cec-afb3-7e86113adda6").orElseThrow();
 
-    private final Desk desk = new Desk(DATABASE);
-    private final Conversation conversation = desk.websocket();
+    private final SessionHarness harness = new SessionHarness(DATABASE);
+    private final OpampConversation conversation = harness.websocket();
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -55,7 +55,7 @@ class ConfigProofPgTest {
                         .orElseThrow();
         var config = offer.serverMessage().orElseThrow().getRemoteConfig();
         ConfigHash hash = ConfigHash.ofBytes(config.getConfigHash().toByteArray());
-        desk.rendered.put(
+        harness.rendered.put(
                 hash,
                 config.getConfig()
                         .getConfigMapMap()
@@ -69,21 +69,23 @@ class ConfigProofPgTest {
 
     private void replay(String first, String last) {
         for (Recording recording : Recording.agent("websocket", first, last)) {
-            desk.clock.set(Fixture.NOW.plusMillis(recording.millis()));
-            assertThat(Desk.answer(conversation, recording.agentMessage()).hasErrorResponse())
+            harness.clock.set(DecisionFixtures.NOW.plusMillis(recording.millis()));
+            assertThat(
+                            SessionHarness.answer(conversation, recording.agentMessage())
+                                    .hasErrorResponse())
                     .isFalse();
         }
     }
 
     private void desire(ConfigHash hash) {
-        desk.desired = Optional.of(hash);
-        desk.desire(SUPERVISOR, hash);
-        desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
+        harness.desired = Optional.of(hash);
+        harness.desire(SUPERVISOR, hash);
+        harness.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
     }
 
     private Optional<Result> shown() {
-        Reported reported = desk.agent(SUPERVISOR).reported();
-        return reported.proofOf(desk.agent(SUPERVISOR).assignment().desired())
+        Reported reported = harness.agent(SUPERVISOR).reported();
+        return reported.proofOf(harness.agent(SUPERVISOR).assignment().desired())
                 .map(ConfigProof::result);
     }
 
@@ -103,25 +105,25 @@ class ConfigProofPgTest {
                                                                                                 body))
                                                                         .build())))
                         .build();
-        assertThat(Desk.answer(conversation, report).hasErrorResponse()).isFalse();
+        assertThat(SessionHarness.answer(conversation, report).hasErrorResponse()).isFalse();
         return sequence + 1;
     }
 
     private boolean isOfferedAfter(int seconds, long sequence) {
-        desk.clock.set(Fixture.NOW.plusSeconds(seconds));
-        return Desk.answer(conversation, AgentMessages.of(SUPERVISOR, sequence).build())
+        harness.clock.set(DecisionFixtures.NOW.plusSeconds(seconds));
+        return SessionHarness.answer(conversation, AgentMessages.of(SUPERVISOR, sequence).build())
                 .hasRemoteConfig();
     }
 
     @Test
     void aFirstOfferThatIsAppliedAndDoesNotRunIsRepeatedOnce() {
-        desk.desired = Optional.of(offered("001"));
+        harness.desired = Optional.of(offered("001"));
         replay("000", "006");
         long sequence =
                 Recording.agent("websocket", "006", "006").getLast().agentMessage().getSequenceNum()
                         + 1;
         assertThat(isOfferedAfter(100, sequence++)).as("while it runs").isFalse();
-        desk.clock.set(Fixture.NOW.plusSeconds(30));
+        harness.clock.set(DecisionFixtures.NOW.plusSeconds(30));
         sequence =
                 reports(
                         "receivers: {nop: {}}\nexporters: {nop: {}}\nservice: {pipelines: {traces: {receivers: [nop], exporters: [nop]}}}\n",
@@ -134,7 +136,7 @@ class ConfigProofPgTest {
 
     @Test
     void aRealCollectorProvesItsConfigurationAndNothingIsToldOfIt() {
-        desk.desired = Optional.of(offered("001"));
+        harness.desired = Optional.of(offered("001"));
         replay("000", "004");
         // It runs, but the agent does not say yet that it is applied.
         assertThat(shown()).isEmpty();
@@ -146,7 +148,7 @@ class ConfigProofPgTest {
         assertThat(shown()).isEmpty();
         replay("017", "023");
         assertThat(shown()).contains(Result.VERIFIED);
-        assertThat(desk.eventTypes(SUPERVISOR)).doesNotContain("config_differs");
+        assertThat(harness.eventTypes(SUPERVISOR)).doesNotContain("config_differs");
 
         // A broken one: what runs is the one before, and nobody calls that a difference.
         desire(offered("025"));
@@ -155,13 +157,13 @@ class ConfigProofPgTest {
         desire(offered("042"));
         replay("043", "051");
         assertThat(shown()).contains(Result.VERIFIED);
-        assertThat(desk.eventTypes(SUPERVISOR)).doesNotContain("config_differs");
+        assertThat(harness.eventTypes(SUPERVISOR)).doesNotContain("config_differs");
     }
 
     @Test
     void anAgentThatRunsSomethingElseIsTold() {
         ConfigHash wanted = offered("001");
-        desk.desired = Optional.of(wanted);
+        harness.desired = Optional.of(wanted);
         replay("000", "012");
         long next = sequenceAfter("012");
         next =
@@ -171,7 +173,7 @@ class ConfigProofPgTest {
                                 + "service: {extensions: [health_check], pipelines: {metrics:"
                                 + " {receivers: [nop], exporters: [nop]}}}\n",
                         next);
-        ConfigProof proof = desk.agent(SUPERVISOR).reported().proof().orElseThrow();
+        ConfigProof proof = harness.agent(SUPERVISOR).reported().proof().orElseThrow();
         assertThat(proof.result()).isEqualTo(Result.DIFFERS);
         assertThat(proof.differences())
                 .containsExactly(
@@ -180,28 +182,28 @@ class ConfigProofPgTest {
                                 "127.0.0.1:23133",
                                 "0.0.0.0:1"));
         assertThat(proof.leftOut()).containsExactly("service.telemetry");
-        AgentEvent event = AgentEvents.latest(desk.store, SUPERVISOR, 1).getFirst();
+        AgentEvent event = AgentEvents.latest(harness.store, SUPERVISOR, 1).getFirst();
         assertThat(event.type()).isEqualTo("config_differs");
         assertThat(event.severity()).isEqualTo("warning");
 
         // Another one that differs is no news, and one that is right is.
         next = reports("exporters: {nop: {a: 1}}\n", next);
         assertThat(shown()).contains(Result.DIFFERS);
-        assertThat(desk.eventTypes(SUPERVISOR)).containsOnlyOnce("config_differs");
-        reports(new String(desk.rendered.get(wanted), StandardCharsets.UTF_8), next);
+        assertThat(harness.eventTypes(SUPERVISOR)).containsOnlyOnce("config_differs");
+        reports(new String(harness.rendered.get(wanted), StandardCharsets.UTF_8), next);
         assertThat(shown()).contains(Result.VERIFIED);
     }
 
     @Test
     void anOversizedReportReplacesThePreviousOneAndIsNotCompared() {
-        desk.desired = Optional.of(offered("001"));
+        harness.desired = Optional.of(offered("001"));
         replay("000", "012");
         ConfigHash next = offered("014");
         desire(next);
         String huge = "a: " + "x".repeat(1 << 20);
 
         long sequence = reports(huge, reports(huge, sequenceAfter("012")));
-        Desk.answer(
+        SessionHarness.answer(
                 conversation,
                 AgentMessages.of(SUPERVISOR, sequence)
                         .setRemoteConfigStatus(
@@ -212,16 +214,16 @@ class ConfigProofPgTest {
                         .build());
 
         assertThat(shown()).contains(Result.UNKNOWN);
-        ConfigProof proof = desk.agent(SUPERVISOR).reported().proof().orElseThrow();
+        ConfigProof proof = harness.agent(SUPERVISOR).reported().proof().orElseThrow();
         assertThat(proof.reason()).contains("1048579 bytes", "opamp.maxEffectiveConfigBytes");
-        assertThat(desk.store.effectiveConfig(proof.report()).orElseThrow().body())
+        assertThat(harness.store.effectiveConfig(proof.report()).orElseThrow().body())
                 .asString(StandardCharsets.UTF_8)
                 .startsWith("# the reported configuration is too large");
-        assertThat(desk.eventTypes(SUPERVISOR))
+        assertThat(harness.eventTypes(SUPERVISOR))
                 .containsOnlyOnce("config_report_too_large")
                 .doesNotContain("config_differs");
 
-        reports(new String(desk.rendered.get(next), StandardCharsets.UTF_8), sequence + 1);
+        reports(new String(harness.rendered.get(next), StandardCharsets.UTF_8), sequence + 1);
         assertThat(shown()).contains(Result.VERIFIED);
     }
 
@@ -232,40 +234,42 @@ class ConfigProofPgTest {
 
     @Test
     void theSamePairIsComparedOnceAlsoOnTheNextConnection() {
-        desk.desired = Optional.of(offered("001"));
+        harness.desired = Optional.of(offered("001"));
         replay("000", "012");
-        desk.database.takeStatements();
+        harness.database.takeStatements();
         replay("012", "012");
-        assertThat(desk.database.takeStatements())
+        assertThat(harness.database.takeStatements())
                 .noneMatch(sql -> sql.contains("config_proof =") || sql.contains("body"));
         // Another comparison would overwrite this.
         execute("UPDATE agents SET config_proof = 'left_out'");
-        Conversation second = desk.websocket();
-        Desk.answer(second, Recording.agent("websocket", "123", "123").getFirst().agentMessage());
+        OpampConversation second = harness.websocket();
+        SessionHarness.answer(
+                second, Recording.agent("websocket", "123", "123").getFirst().agentMessage());
         assertThat(shown()).contains(ConfigProof.Result.LEFT_OUT);
     }
 
     @Test
     void aDifferenceStoredByAnEarlierReleaseIsComparedAgain() {
-        desk.desired = Optional.of(offered("001"));
+        harness.desired = Optional.of(offered("001"));
         replay("000", "012");
         execute(
                 "UPDATE agents SET config_proof = 'differs', config_proof_paths = '{\"differences\": [[\"a\", \"1kb\", \"1000\"]]}'");
         assertThat(shown()).contains(Result.DIFFERS);
-        desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
+        harness.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
 
-        Desk.answer(conversation, AgentMessages.of(SUPERVISOR, sequenceAfter("012")).build());
+        SessionHarness.answer(
+                conversation, AgentMessages.of(SUPERVISOR, sequenceAfter("012")).build());
 
         assertThat(shown()).contains(Result.VERIFIED);
     }
 
     @Test
     void aReportThatWasLostWithItsConnectionIsWaitedFor() {
-        desk.desired = Optional.of(offered("001"));
+        harness.desired = Optional.of(offered("001"));
         replay("000", "012");
         ConfigHash next = offered("014");
         desire(next);
-        Conversation second = desk.websocket();
+        OpampConversation second = harness.websocket();
         AgentToServer.Builder applied =
                 AgentMessages.of(SUPERVISOR, 20)
                         .setRemoteConfigStatus(
@@ -274,12 +278,12 @@ class ConfigProofPgTest {
                                         .setStatus(
                                                 RemoteConfigStatuses.RemoteConfigStatuses_APPLIED));
 
-        Desk.answer(second, applied.build());
-        Desk.answer(second, AgentMessages.of(SUPERVISOR, 21).build());
+        SessionHarness.answer(second, applied.build());
+        SessionHarness.answer(second, AgentMessages.of(SUPERVISOR, 21).build());
         assertThat(shown()).isEmpty();
 
         AgentToServer first = Recording.agent("websocket", "000", "000").getFirst().agentMessage();
-        Desk.answer(
+        SessionHarness.answer(
                 second,
                 applied.setSequenceNum(22)
                         .setAgentDescription(first.getAgentDescription())
@@ -290,10 +294,10 @@ class ConfigProofPgTest {
     @Test
     void aComparisonThatCannotBeMadeFailsNoMessage() {
         ConfigHash wanted = offered("001");
-        desk.desired = Optional.of(wanted);
+        harness.desired = Optional.of(wanted);
         replay("000", "004");
         // Without a comparison made beforehand, the proof is a write of its own.
-        AgentSession session = desk.sessions.find(SUPERVISOR).orElseThrow();
+        AgentSession session = harness.sessions.find(SUPERVISOR).orElseThrow();
         session.turn.lock();
         try {
             assertThat(session.takeEarlyProof()).isPresent();
@@ -305,32 +309,32 @@ class ConfigProofPgTest {
         replay("006", "006");
         execute("ALTER TABLE agents DROP CONSTRAINT no_proof");
         assertThat(shown()).isEmpty();
-        desk.database.takeStatements();
+        harness.database.takeStatements();
         // Heartbeats leave it alone, the next refresh looks again.
         AgentToServer heartbeat = AgentMessages.of(SUPERVISOR, 4).build();
-        Desk.answer(conversation, heartbeat);
-        assertThat(desk.database.takeStatements()).isEqualTo(List.of());
+        SessionHarness.answer(conversation, heartbeat);
+        assertThat(harness.database.takeStatements()).isEqualTo(List.of());
 
-        desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
-        Desk.answer(conversation, heartbeat.toBuilder().setSequenceNum(5).build());
+        harness.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
+        SessionHarness.answer(conversation, heartbeat.toBuilder().setSequenceNum(5).build());
         assertThat(shown()).contains(Result.VERIFIED);
     }
 
     @Test
     void aComparisonThatWasMadeBeforehandIsStoredWithTheStatus() {
-        desk.desired = Optional.of(offered("001"));
+        harness.desired = Optional.of(offered("001"));
         replay("000", "004");
-        desk.database.takeStatements();
+        harness.database.takeStatements();
 
         replay("006", "006");
 
-        assertThat(desk.database.takeStatements())
+        assertThat(harness.database.takeStatements())
                 .filteredOn(sql -> sql.startsWith("UPDATE"))
                 .hasSize(1);
         assertThat(shown()).contains(Result.VERIFIED);
     }
 
     private void execute(String sql) {
-        int _ = desk.database.update(sql, Jdbc.Binder.NONE);
+        int _ = harness.database.update(sql, Jdbc.Binder.NONE);
     }
 }

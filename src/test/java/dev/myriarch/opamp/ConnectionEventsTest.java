@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ConnectionEventsTest {
-    private static final Instant START = Fixture.NOW;
+    private static final Instant START = DecisionFixtures.NOW;
 
     private final List<AgentEvent> stored = new ArrayList<>();
     private boolean away;
@@ -44,7 +44,7 @@ class ConnectionEventsTest {
     }
 
     private void add(long second, String type) {
-        add(Fixture.ID, second, type);
+        add(DecisionFixtures.ID, second, type);
     }
 
     private List<String> texts() {

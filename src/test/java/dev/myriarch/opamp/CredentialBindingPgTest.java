@@ -26,12 +26,13 @@ class CredentialBindingPgTest {
     private static final UUID FIRST = new UUID(3, 1);
     private static final UUID SECOND = new UUID(3, 2);
 
-    private final Desk desk = new Desk(DATABASE, TestSettings.rebinding("r1", true));
+    private final SessionHarness harness =
+            new SessionHarness(DATABASE, TestSettings.rebinding("r1", true));
     private long sequence;
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -39,16 +40,16 @@ class CredentialBindingPgTest {
         DATABASE.close();
     }
 
-    private static Conversation with(Desk desk, UUID token) {
-        return desk.conversation(
+    private static OpampConversation with(SessionHarness harness, UUID token) {
+        return harness.conversation(
                 new AgentAuthentication.Accepted(
                         "token:" + token,
                         Optional.of(token),
                         Map.of("ring", "" + token.getLeastSignificantBits()),
                         false),
                 "192.0.2.1",
-                Transport.WEBSOCKET,
-                new Desk.Sent());
+                OpampTransport.WEBSOCKET,
+                new SessionHarness.Sent());
     }
 
     private AgentToServer message() {
@@ -60,21 +61,21 @@ class CredentialBindingPgTest {
                 .build();
     }
 
-    private boolean accepts(Desk on, UUID token) {
-        return !Desk.answer(with(on, token), message()).hasErrorResponse();
+    private boolean accepts(SessionHarness on, UUID token) {
+        return !SessionHarness.answer(with(on, token), message()).hasErrorResponse();
     }
 
     private List<String> auditedActions() {
-        return desk.audited().stream().map(AuditEvent::action).toList();
+        return harness.audited().stream().map(AuditEvent::action).toList();
     }
 
     @Test
     void anotherValidTokenIsTurnedAwayAndShown() {
-        assertThat(accepts(desk, FIRST)).isTrue();
-        assertThat(accepts(desk, SECOND)).isFalse();
-        assertThat(desk.agent(ID).credential()).isEqualTo("token:" + FIRST);
+        assertThat(accepts(harness, FIRST)).isTrue();
+        assertThat(accepts(harness, SECOND)).isFalse();
+        assertThat(harness.agent(ID).credential()).isEqualTo("token:" + FIRST);
         assertThat(auditedActions()).containsExactly("agent.identity_conflict");
-        Upkeep.Conflict conflict = desk.agent(ID).upkeep().conflict().orElseThrow();
+        Upkeep.Conflict conflict = harness.agent(ID).upkeep().conflict().orElseThrow();
         assertThat(conflict.count()).isEqualTo(1);
         assertThat(conflict.isQuarantine()).isFalse();
         assertThat(conflict.reason()).isEqualTo("another credential claims this agent");
@@ -82,73 +83,74 @@ class CredentialBindingPgTest {
 
     @Test
     void claimsThatComeAgainAndAgainAreAQuarantineUntilTheyStop() {
-        assertThat(accepts(desk, FIRST)).isTrue();
+        assertThat(accepts(harness, FIRST)).isTrue();
         for (int i = 0; i < 20; i++) {
-            assertThat(accepts(desk, SECOND)).isFalse();
-            desk.clock.advance(Duration.ofSeconds(10));
+            assertThat(accepts(harness, SECOND)).isFalse();
+            harness.clock.advance(Duration.ofSeconds(10));
         }
-        Upkeep.Conflict conflict = desk.agent(ID).upkeep().conflict().orElseThrow();
+        Upkeep.Conflict conflict = harness.agent(ID).upkeep().conflict().orElseThrow();
         assertThat(conflict.isQuarantine()).isTrue();
         // Stored once a minute, and told once in ten.
         assertThat(conflict.count()).isEqualTo(19);
-        assertThat(desk.eventTypes(ID)).containsOnlyOnce("identity_conflict");
+        assertThat(harness.eventTypes(ID)).containsOnlyOnce("identity_conflict");
 
-        desk.clock.advance(Duration.ofMinutes(59));
-        assertThat(desk.manager.expire()).isEmpty();
-        desk.clock.advance(Duration.ofMinutes(1));
-        assertThat(desk.manager.expire()).containsExactly(ID);
-        assertThat(desk.agent(ID).upkeep().conflict()).isEmpty();
+        harness.clock.advance(Duration.ofMinutes(59));
+        assertThat(harness.manager.expire()).isEmpty();
+        harness.clock.advance(Duration.ofMinutes(1));
+        assertThat(harness.manager.expire()).containsExactly(ID);
+        assertThat(harness.agent(ID).upkeep().conflict()).isEmpty();
     }
 
     @Test
     void anAgentWhoseTokenIsRevokedMovesToAValidOne() {
-        assertThat(accepts(desk, FIRST)).isTrue();
-        desk.endedTokens.add(FIRST);
-        assertThat(accepts(desk, SECOND)).isTrue();
-        assertThat(desk.agent(ID).credential()).isEqualTo("token:" + SECOND);
+        assertThat(accepts(harness, FIRST)).isTrue();
+        harness.endedTokens.add(FIRST);
+        assertThat(accepts(harness, SECOND)).isTrue();
+        assertThat(harness.agent(ID).credential()).isEqualTo("token:" + SECOND);
         assertThat(auditedActions()).containsExactly("agent.rebind");
-        assertThat(desk.audited().getFirst().success()).isTrue();
-        assertThat(desk.eventTypes(ID)).contains("credential_rebound");
+        assertThat(harness.audited().getFirst().success()).isTrue();
+        assertThat(harness.eventTypes(ID)).contains("credential_rebound");
         // The way back is closed, because the second token is valid.
-        assertThat(accepts(desk, FIRST)).isFalse();
+        assertThat(accepts(harness, FIRST)).isFalse();
     }
 
     @Test
     void anAgentDoesNotMoveWithoutItsAuditEntry() {
-        assertThat(accepts(desk, FIRST)).isTrue();
-        desk.endedTokens.add(FIRST);
-        desk.database.update(
+        assertThat(accepts(harness, FIRST)).isTrue();
+        harness.endedTokens.add(FIRST);
+        harness.database.update(
                 "ALTER TABLE audit_events ADD CONSTRAINT broken CHECK (action <> 'agent.rebind')",
                 _ -> {});
         try {
-            assertThat(accepts(desk, SECOND)).isFalse();
+            assertThat(accepts(harness, SECOND)).isFalse();
         } finally {
-            desk.database.update("ALTER TABLE audit_events DROP CONSTRAINT broken", _ -> {});
+            harness.database.update("ALTER TABLE audit_events DROP CONSTRAINT broken", _ -> {});
         }
 
-        assertThat(desk.agent(ID).credential()).isEqualTo("token:" + FIRST);
-        assertThat(desk.eventTypes(ID)).doesNotContain("credential_rebound");
+        assertThat(harness.agent(ID).credential()).isEqualTo("token:" + FIRST);
+        assertThat(harness.eventTypes(ID)).doesNotContain("credential_rebound");
     }
 
     @Test
     void anAgentTakesTheLabelsOfTheTokenThatItIsBoundTo() {
-        assertThat(accepts(desk, FIRST)).isTrue();
-        assertThat(desk.agent(ID).description().tokenLabels()).isEqualTo(Map.of("ring", "1"));
-        desk.assigned.clear();
-        desk.endedTokens.add(FIRST);
-        assertThat(accepts(desk, SECOND)).isTrue();
-        assertThat(desk.agent(ID).description().tokenLabels()).isEqualTo(Map.of("ring", "2"));
-        assertThat(desk.assigned).as("fleets may select by labels").containsExactly(ID);
+        assertThat(accepts(harness, FIRST)).isTrue();
+        assertThat(harness.agent(ID).description().tokenLabels()).isEqualTo(Map.of("ring", "1"));
+        harness.assigned.clear();
+        harness.endedTokens.add(FIRST);
+        assertThat(accepts(harness, SECOND)).isTrue();
+        assertThat(harness.agent(ID).description().tokenLabels()).isEqualTo(Map.of("ring", "2"));
+        assertThat(harness.assigned).as("fleets may select by labels").containsExactly(ID);
 
-        assertThat(desk.store.releaseCredential(ID, desk.clock.instant())).isTrue();
-        assertThat(accepts(desk, FIRST)).isTrue();
-        assertThat(desk.agent(ID).description().tokenLabels()).isEqualTo(Map.of("ring", "1"));
-        assertThat(desk.assigned).containsExactly(ID, ID);
+        assertThat(harness.store.releaseCredential(ID, harness.clock.instant())).isTrue();
+        assertThat(accepts(harness, FIRST)).isTrue();
+        assertThat(harness.agent(ID).description().tokenLabels()).isEqualTo(Map.of("ring", "1"));
+        assertThat(harness.assigned).containsExactly(ID, ID);
     }
 
     @Test
     void withoutTheSettingARevokedTokenKeepsItsAgents() {
-        try (Desk strict = new Desk(DATABASE, TestSettings.rebinding("r1", false))) {
+        try (SessionHarness strict =
+                new SessionHarness(DATABASE, TestSettings.rebinding("r1", false))) {
             assertThat(accepts(strict, FIRST)).isTrue();
             strict.endedTokens.add(FIRST);
             assertThat(accepts(strict, SECOND)).isFalse();
@@ -158,25 +160,25 @@ class CredentialBindingPgTest {
 
     @Test
     void whoHasNoTokenGetsNoAgentOfARevokedOne() {
-        assertThat(accepts(desk, FIRST)).isTrue();
-        desk.endedTokens.add(FIRST);
-        Conversation anonymous =
-                desk.conversation(
+        assertThat(accepts(harness, FIRST)).isTrue();
+        harness.endedTokens.add(FIRST);
+        OpampConversation anonymous =
+                harness.conversation(
                         new AgentAuthentication.Accepted("none", Optional.empty(), Map.of(), false),
                         "192.0.2.1",
-                        Transport.WEBSOCKET,
-                        new Desk.Sent());
-        assertThat(Desk.answer(anonymous, message()).hasErrorResponse()).isTrue();
+                        OpampTransport.WEBSOCKET,
+                        new SessionHarness.Sent());
+        assertThat(SessionHarness.answer(anonymous, message()).hasErrorResponse()).isTrue();
     }
 
     @Test
     void aReleasedAgentIsBoundToTheNextCredential() {
-        assertThat(accepts(desk, FIRST)).isTrue();
-        assertThat(accepts(desk, SECOND)).isFalse();
-        assertThat(desk.store.releaseCredential(ID, desk.clock.instant())).isTrue();
-        assertThat(desk.agent(ID).upkeep().conflict()).isEmpty();
-        assertThat(accepts(desk, SECOND)).isTrue();
-        assertThat(desk.agent(ID).credential()).isEqualTo("token:" + SECOND);
-        assertThat(accepts(desk, FIRST)).isFalse();
+        assertThat(accepts(harness, FIRST)).isTrue();
+        assertThat(accepts(harness, SECOND)).isFalse();
+        assertThat(harness.store.releaseCredential(ID, harness.clock.instant())).isTrue();
+        assertThat(harness.agent(ID).upkeep().conflict()).isEmpty();
+        assertThat(accepts(harness, SECOND)).isTrue();
+        assertThat(harness.agent(ID).credential()).isEqualTo("token:" + SECOND);
+        assertThat(accepts(harness, FIRST)).isFalse();
     }
 }

@@ -18,7 +18,7 @@ import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.WatchedDatabase;
@@ -46,7 +46,7 @@ class DatabaseOutageServerTest {
         replica =
                 new TestReplica(
                         database,
-                        LastingTokens.everybody("token:1"),
+                        FakeAgentAuthenticator.everybody("token:1"),
                         new DirectBus(),
                         clock,
                         TestSettings.of("r1"));
@@ -84,7 +84,7 @@ class DatabaseOutageServerTest {
 
     private static RemoteConfigStatus failed() {
         return RemoteConfigStatus.newBuilder()
-                .setLastRemoteConfigHash(ByteString.copyFrom(Fixture.NEW.toBytes()))
+                .setLastRemoteConfigHash(ByteString.copyFrom(DecisionFixtures.NEW.toBytes()))
                 .setStatus(RemoteConfigStatuses.RemoteConfigStatuses_FAILED)
                 .setErrorMessage("no such exporter")
                 .build();
@@ -108,7 +108,10 @@ class DatabaseOutageServerTest {
                 DATABASE.database()
                         .update(
                                 "UPDATE agents SET desired_config_hash = ? WHERE id = ?",
-                                parameters -> parameters.text(Fixture.NEW.hex()).uuid(ID.uuid()));
+                                parameters ->
+                                        parameters
+                                                .text(DecisionFixtures.NEW.hex())
+                                                .uuid(ID.uuid()));
         assertThat(hits).isEqualTo(1);
 
         database.setAway(true);
@@ -127,7 +130,8 @@ class DatabaseOutageServerTest {
 
         database.setAway(false);
         // The next message, whatever it is, brings the question.
-        assertThat(socket.ask(message(ID, 6).build()).getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(socket.ask(message(ID, 6).build()).getFlags())
+                .isEqualTo(ServerMessages.FULL_STATE);
         ServerToAgent answer =
                 socket.ask(
                         described(ID, 7)
@@ -151,7 +155,8 @@ class DatabaseOutageServerTest {
         isUnavailable(socket.ask(message(ID, 1).build()));
         assertThat(socket.isOpen()).isTrue();
         database.setAway(false);
-        assertThat(socket.ask(message(ID, 2).build()).getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(socket.ask(message(ID, 2).build()).getFlags())
+                .isEqualTo(ServerMessages.FULL_STATE);
         assertThat(socket.ask(described(ID, 3).build()).getFlags()).isZero();
         assertThat(agent().connection().online()).isTrue();
     }
@@ -185,7 +190,8 @@ class DatabaseOutageServerTest {
         clock.advance(SessionRefresh.EVERY);
         isUnavailable(socket.ask(message(ID, 1).build()));
         database.setAway(false);
-        assertThat(socket.ask(message(ID, 2).build()).getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(socket.ask(message(ID, 2).build()).getFlags())
+                .isEqualTo(ServerMessages.FULL_STATE);
         assertThat(agent().upkeep().resyncRequested()).isEmpty();
     }
 }

@@ -81,14 +81,14 @@ class EffectiveConfigCollectorTest {
 
     private static ConfigProof compare(String offer) {
         Optional<Value> report =
-                new EffectiveConfigs(REDACTOR, 1 << 20, new LargeReports())
+                new EffectiveConfigs(REDACTOR, 1 << 20, new LargeReportLimiter())
                         .read(new AgentId(UUID.randomUUID()), run.orElseThrow().report(), false)
                         .orElseThrow()
                         .tree();
         return EffectiveConfigComparator.compare(
-                Fixture.NEW,
+                DecisionFixtures.NEW,
                 OfferedConfig.of(offer.replace(OPAMP_SERVER, ""), REDACTOR),
-                Fixture.OLD,
+                DecisionFixtures.OLD,
                 report);
     }
 

@@ -7,7 +7,7 @@ import dev.myriarch.agent.CrashLog;
 import dev.myriarch.agent.FailureAdvice;
 import dev.myriarch.agent.FailureAdvice.Origin;
 import dev.myriarch.agent.ShortCause;
-import dev.myriarch.redaction.DescribedPlace;
+import dev.myriarch.redaction.DescribedLocation;
 import dev.myriarch.redaction.SecretRedactor;
 import dev.myriarch.testing.RecordedFailures;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** From a real supervisor's message to the stored text, the cause and the advice. */
 final class ErrorTextTest {
     private static final SecretRedactor REDACTOR =
-            new SecretRedactor(new byte[16], DescribedPlace.UNKNOWN);
+            new SecretRedactor(new byte[16], DescribedLocation.UNKNOWN);
     private static final String EXITED =
             "Agent exited unexpectedly with exit code 1 while applying configuration";
     private static final String BUSY =

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 class FailedAssignmentPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
 
-    private final Desk desk = new Desk(DATABASE);
+    private final SessionHarness harness = new SessionHarness(DATABASE);
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -32,15 +32,15 @@ class FailedAssignmentPgTest {
 
     @Test
     void anAssignmentThatFailedIsMadeWithTheNextMessage() {
-        wants(desk, offered("002"));
-        desk.assignmentFails = true;
-        Conversation conversation = desk.websocket();
-        assertThat(replay(desk, conversation, "websocket", "000", "000").hasRemoteConfig())
+        wants(harness, offered("002"));
+        harness.assignmentFails = true;
+        OpampConversation conversation = harness.websocket();
+        assertThat(replay(harness, conversation, "websocket", "000", "000").hasRemoteConfig())
                 .isFalse();
-        desk.assignmentFails = false;
+        harness.assignmentFails = false;
 
         ServerToAgent next =
-                Desk.answer(
+                SessionHarness.answer(
                         conversation,
                         Recording.agent("websocket", "000", "000")
                                 .getFirst()
@@ -50,40 +50,41 @@ class FailedAssignmentPgTest {
                                 .build());
 
         assertThat(next.hasRemoteConfig()).isTrue();
-        assertThat(desk.assigned).containsExactly(SUPERVISOR);
+        assertThat(harness.assigned).containsExactly(SUPERVISOR);
     }
 
     @Test
     void anAssignmentThatFailedIsMadeWithoutAnotherMessage() {
-        wants(desk, offered("002"));
-        desk.assignmentFails = true;
-        Desk.Sent sent = new Desk.Sent();
-        Conversation conversation =
-                desk.conversation(Desk.TOKEN, "192.0.2.1", Transport.WEBSOCKET, sent);
-        replay(desk, conversation, "websocket", "000", "000");
-        desk.assignmentFails = false;
+        wants(harness, offered("002"));
+        harness.assignmentFails = true;
+        SessionHarness.Sent sent = new SessionHarness.Sent();
+        OpampConversation conversation =
+                harness.conversation(
+                        SessionHarness.TOKEN, "192.0.2.1", OpampTransport.WEBSOCKET, sent);
+        replay(harness, conversation, "websocket", "000", "000");
+        harness.assignmentFails = false;
 
-        List<AgentSession> owed = desk.manager.pushes().takeOwed();
-        owed.forEach(desk.manager.pushes()::push);
+        List<AgentSession> owed = harness.manager.pushes().takeOwed();
+        owed.forEach(harness.manager.pushes()::push);
 
         assertThat(owed).extracting(AgentSession::id).containsExactly(SUPERVISOR);
-        assertThat(desk.assigned).containsExactly(SUPERVISOR);
+        assertThat(harness.assigned).containsExactly(SUPERVISOR);
         assertThat(sent.messages)
                 .singleElement()
                 .satisfies(message -> assertThat(message.hasRemoteConfig()).isTrue());
-        assertThat(desk.manager.pushes().takeOwed()).isEmpty();
+        assertThat(harness.manager.pushes().takeOwed()).isEmpty();
     }
 
     @Test
     void anAssignmentThatFailedIsMadeOnTheNextConnection() {
-        wants(desk, offered("002"));
-        desk.assignmentFails = true;
-        replay(desk, desk.websocket(), "websocket", "000", "000");
-        desk.assignmentFails = false;
+        wants(harness, offered("002"));
+        harness.assignmentFails = true;
+        replay(harness, harness.websocket(), "websocket", "000", "000");
+        harness.assignmentFails = false;
 
-        replay(desk, desk.websocket(), "websocket", "123", "123");
+        replay(harness, harness.websocket(), "websocket", "123", "123");
 
-        assertThat(desk.assigned).containsExactly(SUPERVISOR);
-        assertThat(desk.agent(SUPERVISOR).assignment().desired()).contains(offered("002"));
+        assertThat(harness.assigned).containsExactly(SUPERVISOR);
+        assertThat(harness.agent(SUPERVISOR).assignment().desired()).contains(offered("002"));
     }
 }

@@ -1,8 +1,8 @@
 package dev.myriarch.opamp;
 
-import static dev.myriarch.opamp.Fixture.NEW;
-import static dev.myriarch.opamp.Fixture.NOW;
-import static dev.myriarch.opamp.Fixture.OLD;
+import static dev.myriarch.opamp.DecisionFixtures.NEW;
+import static dev.myriarch.opamp.DecisionFixtures.NOW;
+import static dev.myriarch.opamp.DecisionFixtures.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.ConfigProof;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** NEW is desired and failed at {@link Fixture#NOW}; OLD was applied before it. */
+/** NEW is desired and failed at {@link DecisionFixtures#NOW}; OLD was applied before it. */
 final class FailedConfigRecoveryTest {
     private static final Instant LATER = NOW.plusSeconds(30);
     private static final ConfigHash REPORT = new ConfigHash("cc".repeat(32));
@@ -171,7 +171,7 @@ final class FailedConfigRecoveryTest {
                 Optional.of(REPORT),
                 Optional.of(NOW),
                 Optional.empty(),
-                Fixture.reported(NEW, RemoteConfigStatus.FAILED),
+                DecisionFixtures.reported(NEW, RemoteConfigStatus.FAILED),
                 proof,
                 ReportedFields.NONE);
     }
@@ -179,9 +179,11 @@ final class FailedConfigRecoveryTest {
     private static SessionState marked(
             ConfigHash about, RemoteConfigStatus status, boolean healthy) {
         KnownAgent agent =
-                Fixture.collector(Optional.of(NEW), Fixture.reported(about, status))
+                DecisionFixtures.collector(
+                                Optional.of(NEW), DecisionFixtures.reported(about, status))
                         .withFailed(NEW);
-        return Fixture.session(agent.withContents(agent.contents().withHealth(healthy, "")));
+        return DecisionFixtures.session(
+                agent.withContents(agent.contents().withHealth(healthy, "")));
     }
 
     private static SessionState checked(Verdict verdict, Optional<ConfigHash> effective) {
@@ -194,7 +196,10 @@ final class FailedConfigRecoveryTest {
     private static SessionState after(
             SessionState state, long sequence, RemoteConfigStatus status) {
         return MessageDecider.decide(
-                        state, Fixture.status(sequence, NEW, status), Fixture.ORIGIN, LATER)
+                        state,
+                        DecisionFixtures.status(sequence, NEW, status),
+                        DecisionFixtures.ORIGIN,
+                        LATER)
                 .state();
     }
 

@@ -22,7 +22,7 @@ import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
@@ -60,7 +60,7 @@ class FailedConfigServerTest {
     }
 
     private TestReplica replica(String name) throws IOException {
-        AgentAuthenticator authenticator = LastingTokens.everybody("token:1");
+        AgentAuthenticator authenticator = FakeAgentAuthenticator.everybody("token:1");
         TestReplica replica =
                 new TestReplica(
                         DATABASE.database(), authenticator, bus, clock, TestSettings.of(name));
@@ -179,7 +179,7 @@ class FailedConfigServerTest {
         assertThat(sync()).isEqualTo("failed");
         resync();
         ServerToAgent asked = agent.next();
-        assertThat(asked.getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(asked.getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         assertThat(asked.hasRemoteConfig()).isFalse();
         agent.ask(everything(Optional.of(RemoteConfigStatuses.RemoteConfigStatuses_FAILED)));
         assertThat(sync()).isEqualTo("pending");

@@ -1,11 +1,11 @@
 package dev.myriarch.opamp;
 
-import static dev.myriarch.opamp.Fixture.NEW;
-import static dev.myriarch.opamp.Fixture.NOW;
-import static dev.myriarch.opamp.Fixture.OLD;
-import static dev.myriarch.opamp.Fixture.collector;
-import static dev.myriarch.opamp.Fixture.reported;
-import static dev.myriarch.opamp.Fixture.session;
+import static dev.myriarch.opamp.DecisionFixtures.NEW;
+import static dev.myriarch.opamp.DecisionFixtures.NOW;
+import static dev.myriarch.opamp.DecisionFixtures.OLD;
+import static dev.myriarch.opamp.DecisionFixtures.collector;
+import static dev.myriarch.opamp.DecisionFixtures.reported;
+import static dev.myriarch.opamp.DecisionFixtures.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.AgentEvent;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The last status was reported at {@link Fixture#NOW}, and NEW is desired. */
+/** The last status was reported at {@link DecisionFixtures#NOW}, and NEW is desired. */
 class FailedMarkTest {
     private static final Optional<Instant> ALL = Optional.empty();
     private static final Optional<Instant> BEFORE = Optional.of(NOW.minusSeconds(1));
@@ -77,8 +77,8 @@ class FailedMarkTest {
         MessageDecision decision =
                 MessageDecider.decide(
                         session(failed),
-                        Fixture.status(8, NEW, RemoteConfigStatus.APPLIED),
-                        Fixture.ORIGIN,
+                        DecisionFixtures.status(8, NEW, RemoteConfigStatus.APPLIED),
+                        DecisionFixtures.ORIGIN,
                         NOW);
         assertThat(decision.changes()).contains(new AgentWrite.NotFailed(NEW));
         assertThat(decision.changes())
@@ -108,7 +108,10 @@ class FailedMarkTest {
 
         assertThat(
                         MessageDecider.decide(
-                                        applying, Fixture.message(8, report), Fixture.ORIGIN, NOW)
+                                        applying,
+                                        DecisionFixtures.message(8, report),
+                                        DecisionFixtures.ORIGIN,
+                                        NOW)
                                 .changes())
                 .contains(
                         new AgentWrite.Failed(
@@ -123,8 +126,8 @@ class FailedMarkTest {
         MessageDecision decision =
                 MessageDecider.decide(
                         session(failed),
-                        Fixture.status(8, OLD, RemoteConfigStatus.APPLIED),
-                        Fixture.ORIGIN,
+                        DecisionFixtures.status(8, OLD, RemoteConfigStatus.APPLIED),
+                        DecisionFixtures.ORIGIN,
                         NOW);
 
         assertThat(decision.state().agent().wanted().failed()).contains(NEW);

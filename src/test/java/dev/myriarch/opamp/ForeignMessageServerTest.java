@@ -13,7 +13,7 @@ import dev.myriarch.opamp.proto.CustomMessage;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.DirectBus;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import java.io.ByteArrayOutputStream;
@@ -44,7 +44,7 @@ class ForeignMessageServerTest {
         replica =
                 new TestReplica(
                         DATABASE.database(),
-                        LastingTokens.everybody("token:1"),
+                        FakeAgentAuthenticator.everybody("token:1"),
                         new DirectBus(),
                         new SettableClock(Instant.parse("2026-03-01T10:00:00Z")),
                         settings);
@@ -63,7 +63,7 @@ class ForeignMessageServerTest {
     private static AgentToServer.Builder described() {
         return AgentToServer.newBuilder()
                 .setInstanceUid(ByteString.copyFrom(ID.toBytes()))
-                .setCapabilities(Fixture.CAPABILITIES)
+                .setCapabilities(DecisionFixtures.CAPABILITIES)
                 .setAgentDescription(
                         AgentDescription.newBuilder()
                                 .addNonIdentifyingAttributes(
@@ -73,9 +73,9 @@ class ForeignMessageServerTest {
     @Test
     void capabilitiesOfLaterVersionsAreKept() throws Exception {
         TestReplica.Socket socket = replica.connect("any");
-        socket.ask(described().setCapabilities(Fixture.CAPABILITIES | LATER).build());
+        socket.ask(described().setCapabilities(DecisionFixtures.CAPABILITIES | LATER).build());
         assertThat(store.find(ID).orElseThrow().description().capabilities())
-                .isEqualTo(Fixture.CAPABILITIES | LATER);
+                .isEqualTo(DecisionFixtures.CAPABILITIES | LATER);
         socket.ask(
                 described()
                         .setSequenceNum(1)

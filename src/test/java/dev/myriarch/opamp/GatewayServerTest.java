@@ -105,7 +105,8 @@ class GatewayServerTest {
         // Their numbers have nothing to do with each other.
         assertThat(gateway.ask(message(3, 1).build()).getFlags()).isZero();
         assertThat(gateway.ask(message(4, 1).build()).getFlags()).isZero();
-        assertThat(gateway.ask(message(3, 5).build()).getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(gateway.ask(message(3, 5).build()).getFlags())
+                .isEqualTo(ServerMessages.FULL_STATE);
 
         assertThat(store.requestRestart(id(5), clock.instant())).isTrue();
         bus.publish(new BusEvent.AgentCommanded(List.of(id(5))));

@@ -1,7 +1,7 @@
 package dev.myriarch.opamp;
 
-import static dev.myriarch.opamp.Fixture.described;
-import static dev.myriarch.opamp.Fixture.heartbeat;
+import static dev.myriarch.opamp.DecisionFixtures.described;
+import static dev.myriarch.opamp.DecisionFixtures.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.opamp.IdentityRules.Claim;

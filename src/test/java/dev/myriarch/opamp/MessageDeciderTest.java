@@ -1,19 +1,19 @@
 package dev.myriarch.opamp;
 
-import static dev.myriarch.opamp.Fixture.CAPABILITIES;
-import static dev.myriarch.opamp.Fixture.ID;
-import static dev.myriarch.opamp.Fixture.IDENTIFYING;
-import static dev.myriarch.opamp.Fixture.NEW;
-import static dev.myriarch.opamp.Fixture.NOW;
-import static dev.myriarch.opamp.Fixture.OLD;
-import static dev.myriarch.opamp.Fixture.OTHERS;
-import static dev.myriarch.opamp.Fixture.collector;
-import static dev.myriarch.opamp.Fixture.described;
-import static dev.myriarch.opamp.Fixture.description;
-import static dev.myriarch.opamp.Fixture.heartbeat;
-import static dev.myriarch.opamp.Fixture.message;
-import static dev.myriarch.opamp.Fixture.session;
-import static dev.myriarch.opamp.Fixture.status;
+import static dev.myriarch.opamp.DecisionFixtures.CAPABILITIES;
+import static dev.myriarch.opamp.DecisionFixtures.ID;
+import static dev.myriarch.opamp.DecisionFixtures.IDENTIFYING;
+import static dev.myriarch.opamp.DecisionFixtures.NEW;
+import static dev.myriarch.opamp.DecisionFixtures.NOW;
+import static dev.myriarch.opamp.DecisionFixtures.OLD;
+import static dev.myriarch.opamp.DecisionFixtures.OTHERS;
+import static dev.myriarch.opamp.DecisionFixtures.collector;
+import static dev.myriarch.opamp.DecisionFixtures.described;
+import static dev.myriarch.opamp.DecisionFixtures.description;
+import static dev.myriarch.opamp.DecisionFixtures.heartbeat;
+import static dev.myriarch.opamp.DecisionFixtures.message;
+import static dev.myriarch.opamp.DecisionFixtures.session;
+import static dev.myriarch.opamp.DecisionFixtures.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.AgentEvent;
@@ -40,12 +40,13 @@ class MessageDeciderTest {
             session(collector(Optional.empty(), Optional.empty()));
 
     private static SessionState fresh(KnownAgent agent) {
-        SessionState start = SessionState.start(ID, Transport.WEBSOCKET, Optional.empty(), NOW);
+        SessionState start =
+                SessionState.start(ID, OpampTransport.WEBSOCKET, Optional.empty(), NOW);
         return start.withAgent(agent);
     }
 
     private static MessageDecision decide(SessionState state, AgentMessage message) {
-        return MessageDecider.decide(state, message, Fixture.ORIGIN, NOW);
+        return MessageDecider.decide(state, message, DecisionFixtures.ORIGIN, NOW);
     }
 
     private static SessionState componentsAsked(SessionState state) {
@@ -112,7 +113,7 @@ class MessageDeciderTest {
         MessageDecision decision = decide(fresh(KnownAgent.unknown()), described(0));
         assertThat(decision.changes().getFirst())
                 .isEqualTo(
-                        Fixture.ORIGIN.describe(
+                        DecisionFixtures.ORIGIN.describe(
                                 AgentKind.COLLECTOR,
                                 new AgentMessage.DescriptionReport(
                                         new KeptAttributes(IDENTIFYING, List.of(), List.of()),

@@ -176,7 +176,7 @@ class MessageMapperTest {
 
     @Test
     void whatTakesLongToSearchForSecretsIsLarge() {
-        String much = "x".repeat(LargeReports.LARGE);
+        String much = "x".repeat(LargeReportLimiter.LARGE);
         AgentToServer.Builder health = message();
         health.getHealthBuilder().setLastError(much);
 
@@ -185,14 +185,14 @@ class MessageMapperTest {
                                 health,
                                 effective(Map.of("", "a: " + much)),
                                 effective(Map.of("", "a: &a x\nb: *a"))))
-                .allMatch(each -> LargeReports.isLarge(each.build()));
-        assertThat(LargeReports.isLarge(effective(Map.of("", "include: [/log/*]")).build()))
+                .allMatch(each -> LargeReportLimiter.isLarge(each.build()));
+        assertThat(LargeReportLimiter.isLarge(effective(Map.of("", "include: [/log/*]")).build()))
                 .isFalse();
     }
 
     @Test
     void aLargeReportTakesNoCarrierOfVirtualThreads() throws Exception {
-        LargeReports reports = new LargeReports();
+        LargeReportLimiter reports = new LargeReportLimiter();
         Supplier<Boolean> isVirtual = () -> Thread.currentThread().isVirtual();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             assertThat(threads.submit(() -> reports.read(true, isVirtual)).get()).isFalse();

@@ -26,7 +26,7 @@ import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.LogCapture;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
@@ -71,7 +71,7 @@ class OpampServerServerTest {
         replica =
                 new TestReplica(
                         database,
-                        new LastingTokens(OpampServerServerTest::authenticate),
+                        new FakeAgentAuthenticator(OpampServerServerTest::authenticate),
                         bus,
                         clock,
                         TestSettings.of("r1"));

@@ -29,12 +29,12 @@ class OperatorRequestPgTest {
     private static final AgentId SUPERVISOR =
             AgentId.parse("01a22a62-1ef2-7cec-afb3-7e86113adda6").orElseThrow();
 
-    private final Desk desk = new Desk(DATABASE);
-    private final Desk.Sent sent = new Desk.Sent();
+    private final SessionHarness harness = new SessionHarness(DATABASE);
+    private final SessionHarness.Sent sent = new SessionHarness.Sent();
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -42,25 +42,27 @@ class OperatorRequestPgTest {
         DATABASE.close();
     }
 
-    private Conversation connect() {
-        return desk.conversation(Desk.TOKEN, "192.0.2.1", Transport.WEBSOCKET, sent);
+    private OpampConversation connect() {
+        return harness.conversation(
+                SessionHarness.TOKEN, "192.0.2.1", OpampTransport.WEBSOCKET, sent);
     }
 
-    private void replay(Conversation conversation, String first, String last) {
+    private void replay(OpampConversation conversation, String first, String last) {
         for (Recording recording : Recording.agent("websocket", first, last)) {
-            desk.clock.set(Fixture.NOW.plusMillis(recording.millis()));
-            ServerToAgent answer = Desk.answer(conversation, recording.agentMessage());
+            harness.clock.set(DecisionFixtures.NOW.plusMillis(recording.millis()));
+            ServerToAgent answer = SessionHarness.answer(conversation, recording.agentMessage());
             assertThat(answer.hasErrorResponse()).isFalse();
             assertThat(answer.hasCommand()).isFalse();
         }
     }
 
-    private ServerToAgent heartbeat(Conversation conversation, long sequence) {
-        return heartbeat(conversation, sequence, Fixture.CAPABILITIES);
+    private ServerToAgent heartbeat(OpampConversation conversation, long sequence) {
+        return heartbeat(conversation, sequence, DecisionFixtures.CAPABILITIES);
     }
 
-    private ServerToAgent heartbeat(Conversation conversation, long sequence, long capabilities) {
-        return Desk.answer(
+    private ServerToAgent heartbeat(
+            OpampConversation conversation, long sequence, long capabilities) {
+        return SessionHarness.answer(
                 conversation, AgentMessages.of(SUPERVISOR, sequence, capabilities).build());
     }
 
@@ -69,78 +71,78 @@ class OperatorRequestPgTest {
     }
 
     private AgentSession session() {
-        return desk.sessions.find(SUPERVISOR).orElseThrow();
+        return harness.sessions.find(SUPERVISOR).orElseThrow();
     }
 
     private void requestRestart() {
-        Instant now = desk.clock.instant();
-        assertThat(desk.store.requestRestart(SUPERVISOR, now)).isTrue();
+        Instant now = harness.clock.instant();
+        assertThat(harness.store.requestRestart(SUPERVISOR, now)).isTrue();
     }
 
     private AgentEvent lastEvent() {
-        return AgentEvents.latest(desk.store, SUPERVISOR, 1).getFirst();
+        return AgentEvents.latest(harness.store, SUPERVISOR, 1).getFirst();
     }
 
     private static void isCommandAlone(ServerToAgent message) {
         assertThat(message.getCommand().getType()).isEqualTo(CommandType.CommandType_Restart);
         assertThat(message.toBuilder().clearCommand().build())
-                .isEqualTo(Answers.to(SUPERVISOR).build());
+                .isEqualTo(ServerMessages.to(SUPERVISOR).build());
     }
 
     @Test
     void aRestartIsPushedOnceAndItsEndIsTold() {
-        Conversation conversation = connect();
+        OpampConversation conversation = connect();
         replay(conversation, "000", "107");
         requestRestart();
-        desk.manager.pushes().push(session());
+        harness.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(1);
         isCommandAlone(sent.messages.getFirst());
         assertThat(lastEvent().type()).isEqualTo("restart_sent");
-        desk.manager.pushes().push(session());
+        harness.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(1);
 
         replay(conversation, "110", "118");
-        assertThat(desk.eventTypes(SUPERVISOR)).endsWith("restart_sent", "restarted");
+        assertThat(harness.eventTypes(SUPERVISOR)).endsWith("restart_sent", "restarted");
         assertThat(lastEvent().text()).startsWith("the collector is healthy again");
-        assertThat(desk.agent(SUPERVISOR).upkeep().restartRequested()).isEmpty();
+        assertThat(harness.agent(SUPERVISOR).upkeep().restartRequested()).isEmpty();
         // The stop and the start that the operator wanted are no trouble.
-        assertThat(desk.eventTypes(SUPERVISOR).getLast()).isNotEqualTo("health_changed");
+        assertThat(harness.eventTypes(SUPERVISOR).getLast()).isNotEqualTo("health_changed");
     }
 
     @Test
     void componentsThatStartOneAfterTheOtherAreOneRestart() {
-        Conversation conversation = connect();
+        OpampConversation conversation = connect();
         replay(conversation, "000", "107");
         requestRestart();
-        desk.manager.pushes().push(session());
+        harness.manager.pushes().push(session());
 
         startAndRun(conversation);
         startAndRun(conversation);
-        assertThat(desk.eventTypes(SUPERVISOR)).endsWith("restart_sent", "restarted");
+        assertThat(harness.eventTypes(SUPERVISOR)).endsWith("restart_sent", "restarted");
 
-        desk.clock.advance(Duration.ofSeconds(5));
+        harness.clock.advance(Duration.ofSeconds(5));
         startAndRun(conversation);
-        assertThat(desk.eventTypes(SUPERVISOR))
+        assertThat(harness.eventTypes(SUPERVISOR))
                 .endsWith("restarted", "health_changed", "health_changed");
     }
 
-    private void startAndRun(Conversation conversation) {
+    private void startAndRun(OpampConversation conversation) {
         for (String status : List.of("StatusStarting", "StatusOK")) {
             AgentToServer.Builder message =
                     AgentMessages.of(SUPERVISOR, session().lastSequence().orElseThrow() + 1);
             message.getHealthBuilder().setHealthy(status.equals("StatusOK")).setStatus(status);
-            Desk.answer(conversation, message.build());
+            SessionHarness.answer(conversation, message.build());
         }
     }
 
     @Test
     void anOfferGoesBeforeTheCommandInAMessageOfItsOwn() {
-        Conversation conversation = connect();
+        OpampConversation conversation = connect();
         replay(conversation, "000", "006");
-        ConfigHash wanted = desk.render("a: 1\n");
-        desk.desire(SUPERVISOR, wanted);
+        ConfigHash wanted = harness.render("a: 1\n");
+        harness.desire(SUPERVISOR, wanted);
         requestRestart();
-        desk.manager.pushes().push(session());
+        harness.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(2);
         assertThat(sent.messages.getFirst().hasRemoteConfig()).isTrue();
         isCommandAlone(sent.messages.getLast());
@@ -148,16 +150,16 @@ class OperatorRequestPgTest {
 
     @Test
     void aReplicaThatHeardNothingSendsTheCommandWithALaterAnswer() {
-        Conversation conversation = connect();
+        OpampConversation conversation = connect();
         replay(conversation, "000", "107");
         long next = lastSequence("107") + 1;
         requestRestart();
         assertThat(heartbeat(conversation, next).hasCommand()).isFalse();
         // The bus was away and came back.
         session().wantRefresh();
-        desk.bus.clear();
+        harness.bus.clear();
         isCommandAlone(heartbeat(conversation, next + 1));
-        assertThat(desk.bus.published())
+        assertThat(harness.bus.published())
                 .containsExactly(new BusEvent.AgentStateChanged(List.of(SUPERVISOR)));
         assertThat(heartbeat(conversation, next + 2).hasCommand()).isFalse();
         assertThat(sent.messages).isEmpty();
@@ -166,39 +168,39 @@ class OperatorRequestPgTest {
     @Test
     void anAgentThatPollsIsRestartedWithItsNextPoll() {
         for (Recording poll : Recording.agent("http", "000", "006")) {
-            Desk.answer(poll(), poll.agentMessage());
+            SessionHarness.answer(poll(), poll.agentMessage());
         }
         AgentToServer last = Recording.agent("http", "008", "008").getFirst().agentMessage();
         AgentId id = AgentId.ofBytes(last.getInstanceUid().toByteArray()).orElseThrow();
-        assertThat(desk.store.requestRestart(id, desk.clock.instant())).isTrue();
-        desk.sessions.find(id).orElseThrow().wantRefresh();
-        assertThat(Desk.answer(poll(), last).hasCommand()).isTrue();
+        assertThat(harness.store.requestRestart(id, harness.clock.instant())).isTrue();
+        harness.sessions.find(id).orElseThrow().wantRefresh();
+        assertThat(SessionHarness.answer(poll(), last).hasCommand()).isTrue();
         AgentToServer after = last.toBuilder().setSequenceNum(last.getSequenceNum() + 1).build();
-        assertThat(Desk.answer(poll(), after).hasCommand()).isFalse();
+        assertThat(SessionHarness.answer(poll(), after).hasCommand()).isFalse();
     }
 
-    private Conversation poll() {
-        return desk.conversation(Desk.TOKEN, "192.0.2.1", Transport.HTTP, sent);
+    private OpampConversation poll() {
+        return harness.conversation(SessionHarness.TOKEN, "192.0.2.1", OpampTransport.HTTP, sent);
     }
 
     @Test
     void aRestartWaitsForAnAgentForFiveMinutesOnly() {
-        Conversation first = connect();
+        OpampConversation first = connect();
         replay(first, "000", "107");
         first.end(Presence.Ending.of(DisconnectCause.NETWORK));
         requestRestart();
-        desk.clock.advance(Duration.ofMinutes(4));
-        assertThat(desk.manager.expire()).isEmpty();
-        Conversation second = connect();
+        harness.clock.advance(Duration.ofMinutes(4));
+        assertThat(harness.manager.expire()).isEmpty();
+        OpampConversation second = connect();
         long next = lastSequence("107") + 1;
         // The first answer asks for everything, which must not get lost beside a command.
-        assertThat(heartbeat(second, next).getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(heartbeat(second, next).getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         isCommandAlone(heartbeat(second, next + 1));
         second.end(Presence.Ending.of(DisconnectCause.NETWORK));
 
         requestRestart();
-        desk.clock.advance(Duration.ofMinutes(5));
-        Conversation third = connect();
+        harness.clock.advance(Duration.ofMinutes(5));
+        OpampConversation third = connect();
         heartbeat(third, next + 2);
         assertThat(heartbeat(third, next + 3).hasCommand()).isFalse();
         assertThat(lastEvent().type()).isEqualTo("restart_expired");
@@ -206,24 +208,27 @@ class OperatorRequestPgTest {
 
     @Test
     void theLeaderGivesUpWhatNobodyTook() {
-        Conversation conversation = connect();
+        OpampConversation conversation = connect();
         replay(conversation, "000", "000");
         conversation.end(Presence.Ending.of(DisconnectCause.NETWORK));
         requestRestart();
-        desk.clock.advance(OperatorRequests.EXPIRY.plusSeconds(1));
-        assertThat(desk.manager.expire()).containsExactly(SUPERVISOR);
+        harness.clock.advance(OperatorRequests.EXPIRY.plusSeconds(1));
+        assertThat(harness.manager.expire()).containsExactly(SUPERVISOR);
         assertThat(lastEvent().type()).isEqualTo("restart_expired");
-        assertThat(desk.manager.expire()).isEmpty();
+        assertThat(harness.manager.expire()).isEmpty();
     }
 
     @Test
     void anAgentThatLostTheCapabilityMeanwhileIsNotRestarted() {
-        Conversation conversation = connect();
+        OpampConversation conversation = connect();
         replay(conversation, "000", "107");
         long next = lastSequence("107") + 1;
-        heartbeat(conversation, next, Fixture.CAPABILITIES & ~Capabilities.ACCEPTS_RESTART);
+        heartbeat(
+                conversation,
+                next,
+                DecisionFixtures.CAPABILITIES & ~CapabilityBits.ACCEPTS_RESTART);
         requestRestart();
-        desk.manager.pushes().push(session());
+        harness.manager.pushes().push(session());
         assertThat(sent.messages).isEmpty();
         assertThat(lastEvent().type()).isEqualTo("restart_failed");
         assertThat(lastEvent().text()).contains("does not accept the command any more");
@@ -231,35 +236,35 @@ class OperatorRequestPgTest {
 
     @Test
     void aCollectorThatFailsAfterTheCommandIsTold() {
-        Conversation conversation = connect();
+        OpampConversation conversation = connect();
         replay(conversation, "000", "023");
         requestRestart();
-        desk.manager.pushes().push(session());
+        harness.manager.pushes().push(session());
         // The health of a collector whose start fails.
         replay(conversation, "036", "036");
-        assertThat(desk.eventTypes(SUPERVISOR)).contains("restart_failed");
+        assertThat(harness.eventTypes(SUPERVISOR)).contains("restart_failed");
     }
 
     @Test
     void aCollectorThatSaysNothingOfTheRestartIsNotWaitedForForEver() {
-        Conversation conversation = connect();
+        OpampConversation conversation = connect();
         replay(conversation, "000", "107");
         long next = lastSequence("107") + 1;
         requestRestart();
-        desk.manager.pushes().push(session());
-        desk.clock.advance(RestartWatch.PATIENCE.minusSeconds(1));
+        harness.manager.pushes().push(session());
+        harness.clock.advance(RestartWatch.PATIENCE.minusSeconds(1));
         heartbeat(conversation, next);
-        assertThat(desk.eventTypes(SUPERVISOR)).doesNotContain("restart_unconfirmed");
-        desk.clock.advance(Duration.ofSeconds(1));
+        assertThat(harness.eventTypes(SUPERVISOR)).doesNotContain("restart_unconfirmed");
+        harness.clock.advance(Duration.ofSeconds(1));
         heartbeat(conversation, next + 1);
         heartbeat(conversation, next + 2);
-        assertThat(desk.eventTypes(SUPERVISOR)).containsOnlyOnce("restart_unconfirmed");
+        assertThat(harness.eventTypes(SUPERVISOR)).containsOnlyOnce("restart_unconfirmed");
     }
 
     @Test
     void aConnectionThatBreaksUnderTheCommandIsTold() {
-        Channel broken =
-                new Channel() {
+        PushChannel broken =
+                new PushChannel() {
                     @Override
                     public void send(ServerToAgent message) throws IOException {
                         throw new IOException("gone");
@@ -268,48 +273,49 @@ class OperatorRequestPgTest {
                     @Override
                     public void close(int code, String reason) {}
                 };
-        Conversation conversation =
-                desk.conversation(Desk.TOKEN, "192.0.2.1", Transport.WEBSOCKET, broken);
+        OpampConversation conversation =
+                harness.conversation(
+                        SessionHarness.TOKEN, "192.0.2.1", OpampTransport.WEBSOCKET, broken);
         replay(conversation, "000", "107");
         requestRestart();
-        desk.manager.pushes().push(session());
+        harness.manager.pushes().push(session());
         assertThat(lastEvent().type()).isEqualTo("restart_failed");
         assertThat(lastEvent().text()).contains("the connection broke");
     }
 
     @Test
     void aResyncAsksForEverythingOnceAndOffersWhatHadFailed() {
-        Conversation conversation = connect();
-        ConfigHash wanted = desk.render("a: 1\n");
+        OpampConversation conversation = connect();
+        ConfigHash wanted = harness.render("a: 1\n");
         replay(conversation, "000", "107");
-        desk.desire(SUPERVISOR, wanted);
-        assertThat(AgentReports.failed(desk.store, SUPERVISOR, wanted)).isTrue();
-        desk.manager.pushes().push(session());
+        harness.desire(SUPERVISOR, wanted);
+        assertThat(AgentReports.failed(harness.store, SUPERVISOR, wanted)).isTrue();
+        harness.manager.pushes().push(session());
         assertThat(sent.messages).isEmpty();
 
-        assertThat(desk.store.requestResync(SUPERVISOR, desk.clock.instant())).isTrue();
-        desk.manager.pushes().push(session());
+        assertThat(harness.store.requestResync(SUPERVISOR, harness.clock.instant())).isTrue();
+        harness.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(1);
-        assertThat(sent.messages.getFirst().getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(sent.messages.getFirst().getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         assertThat(sent.messages.getFirst().hasRemoteConfig()).isTrue();
-        desk.manager.pushes().push(session());
+        harness.manager.pushes().push(session());
         assertThat(sent.messages).hasSize(1);
-        assertThat(desk.agent(SUPERVISOR).upkeep().resyncRequested()).isEmpty();
+        assertThat(harness.agent(SUPERVISOR).upkeep().resyncRequested()).isEmpty();
     }
 
     @Test
     void aResyncThatNobodyHeardOfWaitsForTheNextConnection() {
-        Conversation first = connect();
+        OpampConversation first = connect();
         replay(first, "000", "107");
         first.end(Presence.Ending.of(DisconnectCause.NETWORK));
-        assertThat(desk.store.requestResync(SUPERVISOR, desk.clock.instant())).isTrue();
-        Conversation second = connect();
+        assertThat(harness.store.requestResync(SUPERVISOR, harness.clock.instant())).isTrue();
+        OpampConversation second = connect();
         // Says who it is, which alone would do.
         AgentToServer described =
                 Recording.agent("websocket", "123", "123").getFirst().agentMessage();
-        assertThat(Desk.answer(second, described).getFlags() & Answers.FULL_STATE)
-                .isEqualTo(Answers.FULL_STATE);
+        assertThat(SessionHarness.answer(second, described).getFlags() & ServerMessages.FULL_STATE)
+                .isEqualTo(ServerMessages.FULL_STATE);
         assertThat(heartbeat(second, described.getSequenceNum() + 1).getFlags()).isZero();
-        assertThat(List.copyOf(desk.eventTypes(SUPERVISOR))).contains("connected");
+        assertThat(List.copyOf(harness.eventTypes(SUPERVISOR))).contains("connected");
     }
 }

@@ -18,7 +18,7 @@ import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.WatchedDatabase;
@@ -41,7 +41,7 @@ class OwedPushServerTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final byte[] CONFIG = "receivers: {}".getBytes(StandardCharsets.UTF_8);
     private static final ConfigHash HASH = ConfigHash.of(CONFIG);
-    private static final int AGENTS = Pushes.AT_ONCE + 16;
+    private static final int AGENTS = PushSender.AT_ONCE + 16;
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-03-01T10:00:00Z"));
     private final AgentStorePg store = new AgentStorePg(DATABASE.database());
@@ -54,7 +54,7 @@ class OwedPushServerTest {
         replica =
                 new TestReplica(
                         database,
-                        LastingTokens.everybody("token:1"),
+                        FakeAgentAuthenticator.everybody("token:1"),
                         bus,
                         clock,
                         TestSettings.forCrowd("r1", 2 * AGENTS));
@@ -195,7 +195,7 @@ class OwedPushServerTest {
 
         bus.publish(new BusEvent.BusReconnected());
 
-        int waiting = AGENTS - Pushes.AT_ONCE;
+        int waiting = AGENTS - PushSender.AT_ONCE;
         Await.until(
                 "the others wait",
                 TestReplica.LIMIT,
@@ -248,13 +248,14 @@ class OwedPushServerTest {
         socket.ask(message(1, 1).setHealth(ComponentHealth.newBuilder().setHealthy(true)).build());
         database.setAway(true);
         socket.ask(message(1, 2).setHealth(ill).build());
-        assertThat(socket.ask(message(1, 3).build()).getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(socket.ask(message(1, 3).build()).getFlags())
+                .isEqualTo(ServerMessages.FULL_STATE);
         socket.ask(described(1).toBuilder().setSequenceNum(4).setHealth(ill).build());
         database.setAway(false);
 
         bus.publish(new BusEvent.BusReconnected());
 
-        assertThat(socket.next().getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(socket.next().getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         socket.ask(described(1).toBuilder().setSequenceNum(5).setHealth(ill).build());
         assertThat(store.find(id(1)).orElseThrow().reported().healthy()).contains(false);
         assertThat(AgentEvents.latest(store, id(1), 10))
@@ -283,7 +284,7 @@ class OwedPushServerTest {
 
         replica.server.retryPushes();
 
-        assertThat(socket.next().getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(socket.next().getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         database.takeStatements();
         replica.server.retryPushes();
         assertThat(database.takeStatements()).isEmpty();

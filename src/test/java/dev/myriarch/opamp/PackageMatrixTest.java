@@ -34,7 +34,7 @@ class PackageMatrixTest {
     private static final Duration LIFETIME = Duration.ofHours(24);
 
     /** When the offer was made. */
-    private static final Instant OFFERED = Fixture.NOW;
+    private static final Instant OFFERED = DecisionFixtures.NOW;
 
     private static final long ACCEPTS = 0x8;
     private static final long ALL_BUT_ACCEPTS = 0x7ff7;
@@ -155,13 +155,13 @@ class PackageMatrixTest {
             Report report,
             Sent sent,
             Age age,
-            Transport transport,
+            OpampTransport transport,
             boolean fresh,
             boolean endless) {}
 
     static PackageOffer offer() {
         return new PackageOffer(
-                Fixture.ID,
+                DecisionFixtures.ID,
                 new PackageOffer.Content(
                         new ArtifactId(new UUID(1, 1)),
                         SemanticVersion.parseStrict("0.162.0").orElseThrow(),
@@ -188,7 +188,7 @@ class PackageMatrixTest {
                 reason = Optional.of(PackageRule.Reason.TOKEN);
             }
         }
-        if (reason.isPresent() && c.transport() == Transport.HTTP && !c.fresh()) {
+        if (reason.isPresent() && c.transport() == OpampTransport.HTTP && !c.fresh()) {
             return new Reconciliation.ReadAgain();
         }
         return new Reconciliation.Owed(Optional.empty(), Optional.empty(), reason);
@@ -217,7 +217,9 @@ class PackageMatrixTest {
                                 .orElse(KnownAgent.Contents.NOTHING),
                         Upkeep.NONE);
         SessionState state =
-                c.transport() == Transport.HTTP ? Fixture.pooled(agent) : Fixture.session(agent);
+                c.transport() == OpampTransport.HTTP
+                        ? DecisionFixtures.pooled(agent)
+                        : DecisionFixtures.session(agent);
         Optional<PackageRule.Sent> sent = c.sent().sent(now);
         if (sent.isPresent()) {
             state = state.withOffers(state.offers().withPackages(sent.get()));
@@ -261,7 +263,9 @@ class PackageMatrixTest {
                                             report,
                                             sent,
                                             age,
-                                            (bits & 4) != 0 ? Transport.HTTP : Transport.WEBSOCKET,
+                                            (bits & 4) != 0
+                                                    ? OpampTransport.HTTP
+                                                    : OpampTransport.WEBSOCKET,
                                             (bits & 8) != 0,
                                             (bits & 16) != 0));
                         }
@@ -327,7 +331,7 @@ class PackageMatrixTest {
                         report,
                         sent,
                         age,
-                        Transport.WEBSOCKET,
+                        OpampTransport.WEBSOCKET,
                         false,
                         false);
         assertThat(decided(c))

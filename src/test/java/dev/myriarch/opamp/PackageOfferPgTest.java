@@ -56,15 +56,15 @@ class PackageOfferPgTest {
     private static final long CAPABILITIES = 0x2819;
     private static final String VERSION = "0.162.0";
 
-    private final Desk desk = new Desk(DATABASE);
-    private final Desk.Sent pushed = new Desk.Sent();
-    private Conversation conversation = connection(Transport.WEBSOCKET);
+    private final SessionHarness harness = new SessionHarness(DATABASE);
+    private final SessionHarness.Sent pushed = new SessionHarness.Sent();
+    private OpampConversation conversation = connection(OpampTransport.WEBSOCKET);
     private long capabilities = CAPABILITIES;
     private long sequence;
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -72,8 +72,8 @@ class PackageOfferPgTest {
         DATABASE.close();
     }
 
-    private Conversation connection(Transport transport) {
-        return desk.conversation(Desk.TOKEN, "192.0.2.1", transport, pushed);
+    private OpampConversation connection(OpampTransport transport) {
+        return harness.conversation(SessionHarness.TOKEN, "192.0.2.1", transport, pushed);
     }
 
     private AgentToServer.Builder message() {
@@ -81,7 +81,7 @@ class PackageOfferPgTest {
     }
 
     private ServerToAgent say(AgentToServer.Builder message) {
-        return Desk.answer(conversation, message.build());
+        return SessionHarness.answer(conversation, message.build());
     }
 
     private static KeyValue attribute(String key, String value) {
@@ -102,13 +102,13 @@ class PackageOfferPgTest {
     }
 
     private PackageOffer offer(String version) {
-        return desk.packages.offer(ID, version, desk.clock.instant());
+        return harness.packages.offer(ID, version, harness.clock.instant());
     }
 
     /** What the event of a change brings. */
     private Optional<PackagesAvailable> push() {
         int before = pushed.messages.size();
-        desk.manager.pushes().push(desk.sessions.find(ID).orElseThrow());
+        harness.manager.pushes().push(harness.sessions.find(ID).orElseThrow());
         return pushed.messages.size() == before
                 ? Optional.empty()
                 : Optional.of(pushed.messages.getLast().getPackagesAvailable());
@@ -148,11 +148,11 @@ class PackageOfferPgTest {
     }
 
     private Optional<DownloadTokens.Claim> claim(PackagesAvailable packages, ArtifactId artifact) {
-        return StoredPackages.TOKENS.check(token(packages), artifact, desk.clock.instant());
+        return StoredPackages.TOKENS.check(token(packages), artifact, harness.clock.instant());
     }
 
     private List<AgentEvent> told() {
-        return AgentEvents.latest(desk.store, ID, 100).reversed().stream()
+        return AgentEvents.latest(harness.store, ID, 100).reversed().stream()
                 .filter(event -> event.type().equals("package_offered"))
                 .toList();
     }
@@ -181,7 +181,7 @@ class PackageOfferPgTest {
         assertThat(claim(packages, offer.content().artifact()))
                 .contains(
                         new DownloadTokens.Claim(
-                                ID, offer.content().artifact(), desk.clock.instant()));
+                                ID, offer.content().artifact(), harness.clock.instant()));
         assertThat(told())
                 .extracting(AgentEvent::text)
                 .containsExactly("offered the version 0.162.0");
@@ -189,7 +189,7 @@ class PackageOfferPgTest {
                 .contains(offer.content().artifact().toString())
                 .contains("new")
                 .doesNotContain("myrd_");
-        assertThat(desk.registry.expose())
+        assertThat(harness.registry.expose())
                 .contains("myriarch_opamp_package_offers_total{reason=\"new\"} 1");
     }
 
@@ -227,19 +227,21 @@ class PackageOfferPgTest {
                           "held:%s": {"status": "3"}, "served": {"status": "many"}}}}}
                         """
                                 .formatted(Sha256.hex(VERSION)));
-        assertThat(AgentReports.health(desk.store, relay, true, held, desk.clock.instant()))
+        assertThat(AgentReports.health(harness.store, relay, true, held, harness.clock.instant()))
                 .isTrue();
         // Whoever comes later and claims to be another one does not take its place.
-        desk.clock.advance(Duration.ofSeconds(1));
+        harness.clock.advance(Duration.ofSeconds(1));
         AgentId newcomer = new AgentId(new UUID(0, 1));
         describe(
                 newcomer,
                 AgentKind.UPDATER,
                 Map.of("site.id", "0042", Brand.RELAY_URL_ATTRIBUTE, "http://10.0.0.66:8485"));
-        assertThat(AgentReports.health(desk.store, newcomer, true, held, desk.clock.instant()))
+        assertThat(
+                        AgentReports.health(
+                                harness.store, newcomer, true, held, harness.clock.instant()))
                 .isTrue();
         assertThat(
-                        desk.database.update(
+                        harness.database.update(
                                 "UPDATE agents SET linked_collector = ? WHERE id = ?",
                                 parameters -> parameters.uuid(collector.uuid()).uuid(ID.uuid())))
                 .isEqualTo(1);
@@ -272,8 +274,8 @@ class PackageOfferPgTest {
                         Brand.RELAY_URL_ATTRIBUTE,
                         "http://a:1");
         describe(new AgentId(UUID.randomUUID()), AgentKind.UPDATER, claim, tokenLabels);
-        return new Relays(new RelayStorePg(desk.database), new Relays.Rule(true, Set.of()))
-                .of(site, desk.clock.instant())
+        return new Relays(new RelayStorePg(harness.database), new Relays.Rule(true, Set.of()))
+                .of(site, harness.clock.instant())
                 .isPresent();
     }
 
@@ -287,8 +289,8 @@ class PackageOfferPgTest {
             Map<String, String> attributes,
             Map<String, String> tokenLabels) {
         Description description = new Description(Map.of(), attributes, tokenLabels, Map.of(), 0);
-        AgentReports.describe(desk.store, id, kind, description, "t", desk.clock.instant());
-        AgentReports.online(desk.store, id, "r", "websocket", "::1", desk.clock.instant());
+        AgentReports.describe(harness.store, id, kind, description, "t", harness.clock.instant());
+        AgentReports.online(harness.store, id, "r", "websocket", "::1", harness.clock.instant());
     }
 
     @Test
@@ -299,9 +301,9 @@ class PackageOfferPgTest {
         PackageOffer offer = offer(VERSION);
         assertThat(push()).isPresent();
         report(offer, PackageStatusEnum.PackageStatusEnum_Installed);
-        desk.packages.withdraw(ID);
+        harness.packages.withdraw(ID);
         assertThat(push()).isEmpty();
-        desk.clock.advance(Duration.ofHours(30));
+        harness.clock.advance(Duration.ofHours(30));
         assertThat(heartbeatBringsPackages()).isFalse();
     }
 
@@ -331,16 +333,16 @@ class PackageOfferPgTest {
         register();
         PackageOffer offer = offer(VERSION);
         assertThat(push()).isPresent();
-        desk.clock.advance(Duration.ofSeconds(59));
+        harness.clock.advance(Duration.ofSeconds(59));
         assertThat(heartbeatBringsPackages()).isFalse();
         assertThat(push()).isEmpty();
-        desk.clock.advance(Duration.ofSeconds(1));
+        harness.clock.advance(Duration.ofSeconds(1));
         assertThat(heartbeatBringsPackages()).isTrue();
         assertThat(
                         report(offer, PackageStatusEnum.PackageStatusEnum_Installing)
                                 .hasPackagesAvailable())
                 .isFalse();
-        desk.clock.advance(Duration.ofMinutes(10));
+        harness.clock.advance(Duration.ofMinutes(10));
         assertThat(heartbeatBringsPackages()).isFalse();
     }
 
@@ -348,10 +350,10 @@ class PackageOfferPgTest {
     void anOfferThatCouldNotBeReadOrNotedIsSentWithTheNextAnswer() {
         register();
         offer(VERSION);
-        desk.sessions.find(ID).orElseThrow().wantRefresh();
-        desk.database.setFailing(sql -> sql.contains("INTO agent_events"));
+        harness.sessions.find(ID).orElseThrow().wantRefresh();
+        harness.database.setFailing(sql -> sql.contains("INTO agent_events"));
         assertThat(say(message()).hasErrorResponse()).isTrue();
-        desk.database.setAway(false);
+        harness.database.setAway(false);
         assertThat(heartbeatBringsPackages()).isTrue();
         assertThat(heartbeatBringsPackages()).isFalse();
         assertThat(told()).hasSize(1);
@@ -377,18 +379,18 @@ class PackageOfferPgTest {
                         report(offer, PackageStatusEnum.PackageStatusEnum_InstallFailed)
                                 .hasPackagesAvailable())
                 .isFalse();
-        desk.clock.advance(Duration.ofHours(13));
+        harness.clock.advance(Duration.ofHours(13));
         assertThat(heartbeatBringsPackages()).as("the same connection").isFalse();
 
         offer(VERSION);
         assertThat(push()).as("offered again").isPresent();
         report(offer, PackageStatusEnum.PackageStatusEnum_InstallFailed);
-        desk.clock.advance(Duration.ofMinutes(2));
+        harness.clock.advance(Duration.ofMinutes(2));
         assertThat(heartbeatBringsPackages()).isFalse();
 
-        conversation = connection(Transport.WEBSOCKET);
+        conversation = connection(OpampTransport.WEBSOCKET);
         assertThat(heartbeatBringsPackages()).as("another connection").isTrue();
-        desk.clock.advance(Duration.ofMinutes(2));
+        harness.clock.advance(Duration.ofMinutes(2));
         assertThat(heartbeatBringsPackages()).isFalse();
         assertThat(told())
                 .extracting(AgentEvent::text)
@@ -404,19 +406,19 @@ class PackageOfferPgTest {
         PackageOffer offer = offer(VERSION);
         PackagesAvailable first = push().orElseThrow();
         report(offer, PackageStatusEnum.PackageStatusEnum_Downloading);
-        desk.clock.advance(Duration.ofHours(12).minusSeconds(1));
+        harness.clock.advance(Duration.ofHours(12).minusSeconds(1));
         assertThat(heartbeatBringsPackages()).isFalse();
-        desk.clock.advance(Duration.ofSeconds(1));
+        harness.clock.advance(Duration.ofSeconds(1));
         ServerToAgent answer = say(message());
         assertThat(answer.hasPackagesAvailable()).isTrue();
         assertThat(token(answer.getPackagesAvailable())).isNotEqualTo(token(first));
         assertThat(answer.getPackagesAvailable().getAllPackagesHash())
                 .isEqualTo(first.getAllPackagesHash());
-        desk.clock.advance(Duration.ofHours(12));
+        harness.clock.advance(Duration.ofHours(12));
         assertThat(claim(first, offer.content().artifact())).isEmpty();
         assertThat(claim(answer.getPackagesAvailable(), offer.content().artifact())).isPresent();
         report(offer, PackageStatusEnum.PackageStatusEnum_Installed);
-        desk.clock.advance(Duration.ofHours(100));
+        harness.clock.advance(Duration.ofHours(100));
         assertThat(heartbeatBringsPackages()).as("it is done").isFalse();
     }
 
@@ -427,9 +429,9 @@ class PackageOfferPgTest {
         PackageOffer offer = offer(VERSION);
         assertThat(push()).isPresent();
         report(offer, PackageStatusEnum.PackageStatusEnum_Downloading);
-        conversation = connection(Transport.WEBSOCKET);
+        conversation = connection(OpampTransport.WEBSOCKET);
         assertThat(heartbeatBringsPackages()).isFalse();
-        desk.clock.advance(Duration.ofHours(12));
+        harness.clock.advance(Duration.ofHours(12));
         assertThat(heartbeatBringsPackages()).isTrue();
     }
 
@@ -438,27 +440,27 @@ class PackageOfferPgTest {
         register();
         PackageOffer offer = offer(VERSION);
         assertThat(push()).isPresent();
-        desk.database.takeStatements();
+        harness.database.takeStatements();
         assertThat(heartbeatBringsPackages()).isFalse();
-        assertThat(desk.database.takeStatements()).as("sent").isEmpty();
+        assertThat(harness.database.takeStatements()).as("sent").isEmpty();
         report(offer, PackageStatusEnum.PackageStatusEnum_Installing);
-        desk.database.takeStatements();
-        desk.clock.advance(Duration.ofMinutes(2));
+        harness.database.takeStatements();
+        harness.clock.advance(Duration.ofMinutes(2));
         assertThat(heartbeatBringsPackages()).isFalse();
-        assertThat(desk.database.takeStatements()).as("at work").isEmpty();
+        assertThat(harness.database.takeStatements()).as("at work").isEmpty();
         report(offer, PackageStatusEnum.PackageStatusEnum_Installed);
-        desk.database.takeStatements();
+        harness.database.takeStatements();
         assertThat(heartbeatBringsPackages()).isFalse();
-        assertThat(desk.database.takeStatements()).as("done").isEmpty();
+        assertThat(harness.database.takeStatements()).as("done").isEmpty();
     }
 
     @Test
     void anAgentThatPollsGetsItWithItsNextPoll() {
-        conversation = connection(Transport.HTTP);
+        conversation = connection(OpampTransport.HTTP);
         register();
         PackageOffer offer = offer(VERSION);
         assertThat(heartbeatBringsPackages()).as("nobody told this replica").isFalse();
-        desk.sessions.find(ID).orElseThrow().wantRefresh();
+        harness.sessions.find(ID).orElseThrow().wantRefresh();
         assertThat(heartbeatBringsPackages()).isTrue();
         assertThat(heartbeatBringsPackages()).isFalse();
         report(offer, PackageStatusEnum.PackageStatusEnum_Installing);
@@ -468,29 +470,29 @@ class PackageOfferPgTest {
     /** The polls of one updater come to several replicas, which tell each other nothing. */
     @Test
     void aPollOfWhatAnotherReplicaHeardIsLookedUp() {
-        conversation = connection(Transport.HTTP);
+        conversation = connection(OpampTransport.HTTP);
         register();
         PackageOffer offer = offer(VERSION);
-        desk.sessions.find(ID).orElseThrow().wantRefresh();
+        harness.sessions.find(ID).orElseThrow().wantRefresh();
         assertThat(heartbeatBringsPackages()).isTrue();
         AgentReports.packages(
-                desk.store,
+                harness.store,
                 ID,
                 new PackageReport(Optional.of(offer.content().allPackagesHash()), "", Map.of()),
-                desk.clock.instant());
-        desk.clock.advance(Duration.ofSeconds(61));
-        desk.database.takeStatements();
+                harness.clock.instant());
+        harness.clock.advance(Duration.ofSeconds(61));
+        harness.database.takeStatements();
         assertThat(heartbeatBringsPackages()).isFalse();
-        assertThat(desk.database.takeStatements()).isNotEmpty();
+        assertThat(harness.database.takeStatements()).isNotEmpty();
         assertThat(heartbeatBringsPackages()).isFalse();
-        assertThat(desk.database.takeStatements()).as("it is known now").isEmpty();
+        assertThat(harness.database.takeStatements()).as("it is known now").isEmpty();
     }
 
     @Test
     void anOfferWhoseBundleIsAnotherOneByNowIsNotSent() {
         register();
         PackageOffer offer = offer(VERSION);
-        desk.database.setBefore(sql -> {
+        harness.database.setBefore(sql -> {
             if (sql.contains("SELECT bundle FROM artifacts")) {
                 int hits =
                         DATABASE.database()
@@ -526,7 +528,7 @@ class PackageOfferPgTest {
         assertThat(attempt.steps())
                 .extracting(UpdateAttempt.Step::state)
                 .containsExactly(UpdateAttempt.State.DONE, UpdateAttempt.State.RUNNING);
-        assertThat(attempt.startedAt()).contains(Fixture.NOW);
+        assertThat(attempt.startedAt()).contains(DecisionFixtures.NOW);
         say(message().setHealth(health("dancing", "\u0000")));
         assertThat(attempt()).as("what nobody understands").isEmpty();
         say(message().setHealth(health("succeeded", "done")));
@@ -534,7 +536,7 @@ class PackageOfferPgTest {
     }
 
     private Optional<UpdateAttempt> attempt() {
-        return desk.agent(ID).reported().health().flatMap(UpdateAttempts::of);
+        return harness.agent(ID).reported().health().flatMap(UpdateAttempts::of);
     }
 
     private static ComponentHealth health(String phase, String state) {
@@ -549,7 +551,8 @@ class PackageOfferPgTest {
                 .putComponentHealthMap(
                         "dev.myriarch.update",
                         status(phase).toBuilder()
-                                .setStartTimeUnixNano(Fixture.NOW.getEpochSecond() * 1_000_000_000L)
+                                .setStartTimeUnixNano(
+                                        DecisionFixtures.NOW.getEpochSecond() * 1_000_000_000L)
                                 .putAllComponentHealthMap(children)
                                 .build())
                 .build();

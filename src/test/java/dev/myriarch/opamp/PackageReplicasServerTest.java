@@ -19,7 +19,7 @@ import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
-import dev.myriarch.testing.LastingTokens;
+import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class PackageReplicasServerTest {
     private static final String TOKEN = "any";
     private static final long CAPABILITIES = 0x2819;
 
-    private final SettableClock clock = new SettableClock(Fixture.NOW);
+    private final SettableClock clock = new SettableClock(DecisionFixtures.NOW);
     private final AgentStorePg store = new AgentStorePg(DATABASE.database());
     private final DirectBus bus = new DirectBus();
     private final StoredPackages packages = new StoredPackages(DATABASE.database(), bus);
@@ -55,7 +55,7 @@ class PackageReplicasServerTest {
     private TestReplica replica(String name) throws IOException {
         return new TestReplica(
                 DATABASE.database(),
-                LastingTokens.everybody("token:1"),
+                FakeAgentAuthenticator.everybody("token:1"),
                 bus,
                 clock,
                 TestSettings.of(name));
@@ -198,7 +198,7 @@ class PackageReplicasServerTest {
                 .ask(
                         AgentToServer.newBuilder()
                                 .setInstanceUid(ByteString.copyFrom(COLLECTOR.toBytes()))
-                                .setCapabilities(Fixture.CAPABILITIES)
+                                .setCapabilities(DecisionFixtures.CAPABILITIES)
                                 .setAgentDescription(
                                         AgentDescription.newBuilder()
                                                 .addNonIdentifyingAttributes(

@@ -33,13 +33,13 @@ class PackageStatusPgTest {
     private static final ByteString OLD = ByteString.copyFrom(new byte[] {3, 4});
     private static final ByteString NEW = ByteString.copyFrom(new byte[] {5, 6});
 
-    private final Desk desk = new Desk(DATABASE);
-    private final Conversation conversation = desk.websocket();
+    private final SessionHarness harness = new SessionHarness(DATABASE);
+    private final OpampConversation conversation = harness.websocket();
     private long sequence;
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -52,7 +52,7 @@ class PackageStatusPgTest {
     }
 
     private void register() {
-        Desk.answer(
+        SessionHarness.answer(
                 conversation,
                 message().setAgentDescription(AgentDescription.getDefaultInstance()).build());
     }
@@ -64,7 +64,9 @@ class PackageStatusPgTest {
                         .setServerProvidedAllPackagesHash(ALL)
                         .build();
         assertThat(
-                        Desk.answer(conversation, message().setPackageStatuses(statuses).build())
+                        SessionHarness.answer(
+                                        conversation,
+                                        message().setPackageStatuses(statuses).build())
                                 .hasPackagesAvailable())
                 .isFalse();
     }
@@ -85,7 +87,7 @@ class PackageStatusPgTest {
     }
 
     private PackageReport stored() {
-        return desk.agent(ID).reported().packages().orElseThrow();
+        return harness.agent(ID).reported().packages().orElseThrow();
     }
 
     private PackageReport.State state(String name) {
@@ -93,7 +95,7 @@ class PackageStatusPgTest {
     }
 
     private List<String> texts() {
-        return AgentEvents.latest(desk.store, ID, 100).reversed().stream()
+        return AgentEvents.latest(harness.store, ID, 100).reversed().stream()
                 .filter(event -> event.type().equals("package_status_changed"))
                 .map(AgentEvent::text)
                 .toList();
@@ -102,7 +104,7 @@ class PackageStatusPgTest {
     @Test
     void statusesAreStoredAndTheirChangesAreEvents() {
         register();
-        assertThat(desk.agent(ID).reported().packages()).isEmpty();
+        assertThat(harness.agent(ID).reported().packages()).isEmpty();
         say(downloading(12.7));
         assertThat(stored())
                 .isEqualTo(
@@ -139,17 +141,17 @@ class PackageStatusPgTest {
     void whatIsNoNewsAsksTheDatabaseNothing() {
         register();
         say(downloading(12.1));
-        desk.database.takeStatements();
+        harness.database.takeStatements();
         // Less than a whole percent, and nothing at all.
         say(downloading(12.9));
-        Desk.answer(conversation, message().build());
-        assertThat(desk.database.takeStatements()).isEmpty();
+        SessionHarness.answer(conversation, message().build());
+        assertThat(harness.database.takeStatements()).isEmpty();
         assertThat(state("").percent()).hasValue(12);
 
         // Nor does a new connection tell what was told before.
-        Conversation next = desk.websocket();
-        Desk.answer(next, message().build());
-        Desk.answer(
+        OpampConversation next = harness.websocket();
+        SessionHarness.answer(next, message().build());
+        SessionHarness.answer(
                 next,
                 message()
                         .setPackageStatuses(
@@ -174,7 +176,7 @@ class PackageStatusPgTest {
                         .setAgentHasVersion("v".repeat(1000))
                         .setErrorMessage("GET https://bob:hunter2@example.com/x: 404")
                         .build());
-        Desk.answer(conversation, message().setPackageStatuses(statuses).build());
+        SessionHarness.answer(conversation, message().setPackageStatuses(statuses).build());
         assertThat(stored().packages()).hasSize(20);
         PackageReport.State state = state("a");
         assertThat(state.version()).hasSize(128);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.http.ExchangeMemory;
 import dev.myriarch.http.PeerMemory;
+import dev.myriarch.testing.FragmentedInput;
 import dev.myriarch.testing.FuzzCorpus;
-import dev.myriarch.testing.Pieces;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public class PlainBodyFuzzTest {
     }
 
     private static boolean accepts(byte[] input) {
-        return Pieces.inEveryCut(input, pieces -> read(stream(pieces))).accepted();
+        return FragmentedInput.inEveryCut(input, pieces -> read(stream(pieces))).accepted();
     }
 
     private static void roundTrip(byte[] content) {
@@ -73,7 +73,7 @@ public class PlainBodyFuzzTest {
         }
     }
 
-    private static InputStream stream(Pieces pieces) {
+    private static InputStream stream(FragmentedInput pieces) {
         return new InputStream() {
             @Override
             public int read() {

@@ -33,12 +33,12 @@ class ProtocolRulesPgTest {
                     .setCapabilities(0x1F)
                     .build();
 
-    private final Desk desk = new Desk(DATABASE);
-    private final Conversation conversation = desk.websocket();
+    private final SessionHarness harness = new SessionHarness(DATABASE);
+    private final OpampConversation conversation = harness.websocket();
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -60,7 +60,7 @@ class ProtocolRulesPgTest {
     }
 
     private ServerToAgent answer(AgentToServer message) {
-        return Desk.answer(conversation, message);
+        return SessionHarness.answer(conversation, message);
     }
 
     @Test
@@ -77,9 +77,10 @@ class ProtocolRulesPgTest {
         ServerToAgent again = answer(message(1).build());
 
         // The number does not follow, so something may be missing.
-        assertThat(again).isEqualTo(NOTHING.toBuilder().setFlags(Answers.FULL_STATE).build());
+        assertThat(again)
+                .isEqualTo(NOTHING.toBuilder().setFlags(ServerMessages.FULL_STATE).build());
         assertThat(answer(described(1)))
-                .isEqualTo(NOTHING.toBuilder().setFlags(Answers.FULL_STATE).build());
+                .isEqualTo(NOTHING.toBuilder().setFlags(ServerMessages.FULL_STATE).build());
         assertThat(answer(message(2).build())).isEqualTo(NOTHING);
     }
 
@@ -106,10 +107,10 @@ class ProtocolRulesPgTest {
                                         .setType("hello")
                                         .setData(ByteString.copyFromUtf8("there")))
                         .build();
-        desk.database.takeStatements();
+        harness.database.takeStatements();
 
         assertThat(answer(custom)).isEqualTo(NOTHING);
-        assertThat(desk.database.takeStatements()).isEmpty();
+        assertThat(harness.database.takeStatements()).isEmpty();
     }
 
     @Test
@@ -152,6 +153,6 @@ class ProtocolRulesPgTest {
                                 .build());
 
         assertThat(answer).isEqualTo(NOTHING);
-        assertThat(desk.agent(ONE).description().capabilities()).isEqualTo(capabilities);
+        assertThat(harness.agent(ONE).description().capabilities()).isEqualTo(capabilities);
     }
 }

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 class ReadOnlyPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
 
-    private final Desk desk = new Desk(DATABASE);
-    private final Desk.Sent sent = new Desk.Sent();
+    private final SessionHarness harness = new SessionHarness(DATABASE);
+    private final SessionHarness.Sent sent = new SessionHarness.Sent();
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -29,25 +29,27 @@ class ReadOnlyPgTest {
         DATABASE.close();
     }
 
-    private AgentId register(Conversation conversation) {
+    private AgentId register(OpampConversation conversation) {
         Recording.agent("websocket", "000", "006")
-                .forEach(recording -> Desk.answer(conversation, recording.agentMessage()));
-        AgentId id = desk.sessions.all().iterator().next().id();
+                .forEach(
+                        recording -> SessionHarness.answer(conversation, recording.agentMessage()));
+        AgentId id = harness.sessions.all().iterator().next().id();
         sent.messages.clear();
         return id;
     }
 
     @Test
     void offersAndRestartsAreHeldBackAndFollow() {
-        Conversation conversation =
-                desk.conversation(Desk.TOKEN, "192.0.2.1", Transport.WEBSOCKET, sent);
+        OpampConversation conversation =
+                harness.conversation(
+                        SessionHarness.TOKEN, "192.0.2.1", OpampTransport.WEBSOCKET, sent);
         AgentId id = register(conversation);
-        desk.readOnly = true;
-        ConfigHash wanted = desk.render("a: 1\n");
-        desk.desire(id, wanted);
-        assertThat(desk.store.requestRestart(id, desk.clock.instant())).isTrue();
-        AgentSession session = desk.sessions.find(id).orElseThrow();
-        desk.manager.pushes().push(session);
+        harness.readOnly = true;
+        ConfigHash wanted = harness.render("a: 1\n");
+        harness.desire(id, wanted);
+        assertThat(harness.store.requestRestart(id, harness.clock.instant())).isTrue();
+        AgentSession session = harness.sessions.find(id).orElseThrow();
+        harness.manager.pushes().push(session);
         assertThat(sent.messages).isEmpty();
         session.wantRefresh();
         long next =
@@ -57,12 +59,14 @@ class ReadOnlyPgTest {
                                 .getSequenceNum()
                         + 1;
         ServerToAgent answer =
-                Desk.answer(conversation, AgentMessages.of(id, next, Fixture.CAPABILITIES).build());
+                SessionHarness.answer(
+                        conversation,
+                        AgentMessages.of(id, next, DecisionFixtures.CAPABILITIES).build());
         assertThat(answer.hasRemoteConfig()).isFalse();
         assertThat(answer.hasCommand()).isFalse();
 
-        desk.readOnly = false;
-        desk.manager.pushes().push(session);
+        harness.readOnly = false;
+        harness.manager.pushes().push(session);
         assertThat(sent.messages).hasSize(2);
         assertThat(sent.messages.getFirst().getRemoteConfig().getConfigHash().toByteArray())
                 .isEqualTo(wanted.toBytes());
@@ -71,13 +75,14 @@ class ReadOnlyPgTest {
 
     @Test
     void aResyncIsNoChangeAndGoesOn() {
-        Conversation conversation =
-                desk.conversation(Desk.TOKEN, "192.0.2.1", Transport.WEBSOCKET, sent);
+        OpampConversation conversation =
+                harness.conversation(
+                        SessionHarness.TOKEN, "192.0.2.1", OpampTransport.WEBSOCKET, sent);
         AgentId id = register(conversation);
-        desk.readOnly = true;
-        assertThat(desk.store.requestResync(id, desk.clock.instant())).isTrue();
-        desk.manager.pushes().push(desk.sessions.find(id).orElseThrow());
+        harness.readOnly = true;
+        assertThat(harness.store.requestResync(id, harness.clock.instant())).isTrue();
+        harness.manager.pushes().push(harness.sessions.find(id).orElseThrow());
         assertThat(sent.messages).hasSize(1);
-        assertThat(sent.messages.getFirst().getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(sent.messages.getFirst().getFlags()).isEqualTo(ServerMessages.FULL_STATE);
     }
 }

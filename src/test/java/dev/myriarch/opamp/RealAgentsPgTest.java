@@ -32,11 +32,11 @@ import org.junit.jupiter.api.Test;
 class RealAgentsPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
 
-    private final Desk desk = new Desk(DATABASE);
+    private final SessionHarness harness = new SessionHarness(DATABASE);
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -50,7 +50,7 @@ class RealAgentsPgTest {
 
     @Test
     void aKnownAgentStartsANewConnectionWithNothingButASequenceNumber() {
-        replay(desk, desk.websocket(), "restart", "a-000", "a-014");
+        replay(harness, harness.websocket(), "restart", "a-000", "a-014");
         AgentToServer first = only("restart", "b-000");
         assertThat(
                         first.toBuilder()
@@ -60,17 +60,18 @@ class RealAgentsPgTest {
                                 .build())
                 .isEqualTo(AgentToServer.getDefaultInstance());
         AgentId id = AgentId.ofBytes(first.getInstanceUid().toByteArray()).orElseThrow();
-        Agent before = desk.agent(id);
-        ConfigHash changed = desk.render("changed: meanwhile");
-        desk.desire(id, changed);
+        Agent before = harness.agent(id);
+        ConfigHash changed = harness.render("changed: meanwhile");
+        harness.desire(id, changed);
 
-        ServerToAgent answer = replay(desk, desk.websocket(), "restart", "b-000", "b-000");
+        ServerToAgent answer = replay(harness, harness.websocket(), "restart", "b-000", "b-000");
 
         // What changed meanwhile does not wait for the full state that is asked for as well.
-        assertThat(answer.getFlags() & Answers.FULL_STATE).isEqualTo(Answers.FULL_STATE);
+        assertThat(answer.getFlags() & ServerMessages.FULL_STATE)
+                .isEqualTo(ServerMessages.FULL_STATE);
         assertThat(answer.getRemoteConfig().getConfigHash().toByteArray())
                 .isEqualTo(changed.toBytes());
-        Agent after = desk.agent(id);
+        Agent after = harness.agent(id);
         assertThat(after.connection().online()).isTrue();
         assertThat(after.description()).isEqualTo(before.description());
         assertThat(after.kind()).isEqualTo(before.kind());
@@ -79,8 +80,8 @@ class RealAgentsPgTest {
 
     @Test
     void anAgentThatTookConnectionSettingsIsNotHealthyUntilItSaysSo() {
-        replay(desk, desk.websocket(), "websocket", "000", "121");
-        int before = healthEvents(desk, SUPERVISOR);
+        replay(harness, harness.websocket(), "websocket", "000", "121");
+        int before = healthEvents(harness, SUPERVISOR);
         Recording.agent("websocket", "123", "131").stream()
                 .map(Recording::agentMessage)
                 // It has no word for why, and did not stop either.
@@ -89,36 +90,36 @@ class RealAgentsPgTest {
                                 .isEqualTo(ComponentHealth.getDefaultInstance()));
         assertThat(only("websocket", "123").getSequenceNum()).isZero();
 
-        replay(desk, desk.websocket(), "websocket", "123", "131");
+        replay(harness, harness.websocket(), "websocket", "123", "131");
 
-        Agent agent = desk.agent(SUPERVISOR);
+        Agent agent = harness.agent(SUPERVISOR);
         assertThat(agent.reported().healthy()).contains(false);
-        assertThat(healthEvents(desk, SUPERVISOR)).as("nobody is alarmed").isEqualTo(before);
+        assertThat(healthEvents(harness, SUPERVISOR)).as("nobody is alarmed").isEqualTo(before);
     }
 
     @Test
     void aBrokenConfigurationCrashLoopsUntilSomethingElseIsOffered() {
-        Conversation conversation = desk.websocket();
-        wants(desk, offered("002"));
-        replay(desk, conversation, "websocket", "000", "023");
+        OpampConversation conversation = harness.websocket();
+        wants(harness, offered("002"));
+        replay(harness, conversation, "websocket", "000", "023");
         ConfigHash broken = offered("026");
-        desk.rendered.put(broken, new byte[] {'b'});
-        desk.desire(SUPERVISOR, broken);
-        desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
+        harness.rendered.put(broken, new byte[] {'b'});
+        harness.desire(SUPERVISOR, broken);
+        harness.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
         List<Recording> crashes = Recording.agent("websocket", "026", "040");
         for (Recording crash : crashes) {
-            desk.clock.set(Fixture.NOW.plusMillis(crash.millis()));
-            ServerToAgent answer = Desk.answer(conversation, crash.agentMessage());
+            harness.clock.set(DecisionFixtures.NOW.plusMillis(crash.millis()));
+            ServerToAgent answer = SessionHarness.answer(conversation, crash.agentMessage());
             assertThat(answer.hasRemoteConfig()).as(crash.name()).isFalse();
         }
-        assertThat(desk.agent(SUPERVISOR).reported().healthy()).contains(false);
+        assertThat(harness.agent(SUPERVISOR).reported().healthy()).contains(false);
 
         ConfigHash good = offered("043");
-        desk.rendered.put(good, new byte[] {'c'});
-        desk.desire(SUPERVISOR, good);
-        desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
+        harness.rendered.put(good, new byte[] {'c'});
+        harness.desire(SUPERVISOR, good);
+        harness.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
         ServerToAgent next =
-                Desk.answer(
+                SessionHarness.answer(
                         conversation,
                         crashes.getLast().agentMessage().toBuilder()
                                 .setSequenceNum(
@@ -126,23 +127,23 @@ class RealAgentsPgTest {
                                 .build());
 
         assertThat(next.getRemoteConfig().getConfigHash().toByteArray()).isEqualTo(good.toBytes());
-        replay(desk, conversation, "websocket", "043", "051");
-        assertThat(status(desk.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLIED);
-        assertThat(desk.agent(SUPERVISOR).reported().healthy()).contains(true);
+        replay(harness, conversation, "websocket", "043", "051");
+        assertThat(status(harness.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLIED);
+        assertThat(harness.agent(SUPERVISOR).reported().healthy()).contains(true);
     }
 
     /** Newer supervisors do: APPLYING B, FAILED B, APPLIED A. */
     @Test
     void aSupervisorThatRollsBackByItselfIsNotOfferedTheFailedConfigurationAgain() {
-        Conversation conversation = desk.websocket();
+        OpampConversation conversation = harness.websocket();
         ConfigHash good = offered("002");
-        wants(desk, good);
-        replay(desk, conversation, "websocket", "000", "023");
+        wants(harness, good);
+        replay(harness, conversation, "websocket", "000", "023");
         ConfigHash broken = offered("026");
-        desk.rendered.put(broken, new byte[] {'b'});
-        desk.desire(SUPERVISOR, broken);
-        desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
-        replay(desk, conversation, "websocket", "026", "034");
+        harness.rendered.put(broken, new byte[] {'b'});
+        harness.desire(SUPERVISOR, broken);
+        harness.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
+        replay(harness, conversation, "websocket", "026", "034");
         AgentToServer applied = only("websocket", "051");
         AgentToServer.Builder rolledBack = applied.toBuilder();
         rolledBack
@@ -150,40 +151,42 @@ class RealAgentsPgTest {
                 .setStatus(RemoteConfigStatuses.RemoteConfigStatuses_APPLIED)
                 .setLastRemoteConfigHash(ByteString.copyFrom(good.toBytes()));
 
-        desk.clock.advance(OfferHistory.PAUSE);
-        ServerToAgent answer = Desk.answer(conversation, rolledBack.build());
+        harness.clock.advance(OfferHistory.PAUSE);
+        ServerToAgent answer = SessionHarness.answer(conversation, rolledBack.build());
 
         assertThat(answer.hasRemoteConfig()).isFalse();
-        Agent agent = desk.agent(SUPERVISOR);
+        Agent agent = harness.agent(SUPERVISOR);
         assertThat(agent.reported().remoteConfig().orElseThrow().hash()).contains(good);
         assertThat(agent.assignment().failed()).contains(broken);
         // Nor on the next connection, whatever the agent says or leaves out there.
-        assertThat(replay(desk, desk.websocket(), "websocket", "123", "131").hasRemoteConfig())
+        assertThat(
+                        replay(harness, harness.websocket(), "websocket", "123", "131")
+                                .hasRemoteConfig())
                 .isFalse();
     }
 
     @Test
     void theGoodByeOfASupervisorIsAPlannedStopAndNoFailure() {
-        replay(desk, desk.websocket(), "restart", "a-000", "a-014");
-        Conversation conversation = desk.websocket();
-        replay(desk, conversation, "restart", "b-000", "b-004");
+        replay(harness, harness.websocket(), "restart", "a-000", "a-014");
+        OpampConversation conversation = harness.websocket();
+        replay(harness, conversation, "restart", "b-000", "b-004");
         AgentToServer goodBye = only("restart", "b-006");
         assertThat(goodBye.hasAgentDisconnect()).isTrue();
         assertThat(goodBye.getHealth().getLastError()).isEqualTo("Supervisor is shutdown");
         AgentId id = AgentId.ofBytes(goodBye.getInstanceUid().toByteArray()).orElseThrow();
-        int healthEvents = healthEvents(desk, id);
+        int healthEvents = healthEvents(harness, id);
 
-        Desk.answer(conversation, goodBye);
+        SessionHarness.answer(conversation, goodBye);
 
-        Agent agent = desk.agent(id);
+        Agent agent = harness.agent(id);
         assertThat(agent.connection().cause()).contains(DisconnectCause.AGENT);
         assertThat(agent.reported().healthy()).contains(false);
-        assertThat(healthEvents(desk, id)).isEqualTo(healthEvents);
-        assertThat(AgentEvents.latest(desk.store, id, 1).getFirst().text())
+        assertThat(healthEvents(harness, id)).isEqualTo(healthEvents);
+        assertThat(AgentEvents.latest(harness.store, id, 1).getFirst().text())
                 .isEqualTo("planned stop of the agent");
     }
 
-    private static int healthEvents(Desk desk, AgentId id) {
-        return (int) desk.eventTypes(id).stream().filter("health_changed"::equals).count();
+    private static int healthEvents(SessionHarness harness, AgentId id) {
+        return (int) harness.eventTypes(id).stream().filter("health_changed"::equals).count();
     }
 }

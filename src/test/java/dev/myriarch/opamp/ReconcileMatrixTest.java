@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ReconcileMatrixTest {
     private static final Duration STALE = Duration.ofSeconds(90);
-    private static final Instant NOW = Fixture.NOW.plusSeconds(1000);
+    private static final Instant NOW = DecisionFixtures.NOW.plusSeconds(1000);
 
     /** The status that the agent reported last, and about what. */
     enum Status {
@@ -63,8 +63,9 @@ class ReconcileMatrixTest {
             Optional<ConfigHash> hash =
                     this == APPLIED_WITHOUT_HASH
                             ? Optional.empty()
-                            : Optional.of(isAboutDesired() ? Fixture.NEW : Fixture.OLD);
-            return Optional.of(new Reported.RemoteConfig(hash, status, "", Fixture.NOW));
+                            : Optional.of(
+                                    isAboutDesired() ? DecisionFixtures.NEW : DecisionFixtures.OLD);
+            return Optional.of(new Reported.RemoteConfig(hash, status, "", DecisionFixtures.NOW));
         }
     }
 
@@ -97,7 +98,7 @@ class ReconcileMatrixTest {
             boolean desired,
             boolean failed,
             Before before,
-            Transport transport,
+            OpampTransport transport,
             boolean fresh,
             Kind kind) {}
 
@@ -108,7 +109,7 @@ class ReconcileMatrixTest {
                 for (boolean desired : new boolean[] {true, false}) {
                     for (boolean failed : new boolean[] {true, false}) {
                         for (Before before : Before.values()) {
-                            for (Transport transport : Transport.values()) {
+                            for (OpampTransport transport : OpampTransport.values()) {
                                 for (boolean fresh : new boolean[] {true, false}) {
                                     for (Kind kind : Kind.values()) {
                                         cases.add(
@@ -138,25 +139,30 @@ class ReconcileMatrixTest {
                 new KnownAgent(
                         true,
                         c.kind() == Kind.COLLECTOR ? AgentKind.COLLECTOR : AgentKind.BRIDGE,
-                        c.accepts() ? Fixture.CAPABILITIES : Fixture.CAPABILITIES & ~2L,
+                        c.accepts()
+                                ? DecisionFixtures.CAPABILITIES
+                                : DecisionFixtures.CAPABILITIES & ~2L,
                         description(c.kind()),
                         new KnownAgent.Wanted(
                                 c.kind() == Kind.BRIDGE_WITHOUT_FLEET
                                         ? Optional.empty()
                                         : Optional.of("edge"),
-                                c.desired() ? Optional.of(Fixture.NEW) : Optional.empty(),
-                                c.failed() ? Optional.of(Fixture.NEW) : Optional.empty()),
+                                c.desired() ? Optional.of(DecisionFixtures.NEW) : Optional.empty(),
+                                c.failed() ? Optional.of(DecisionFixtures.NEW) : Optional.empty()),
                         c.status().reported(),
                         KnownAgent.Contents.NOTHING,
                         Upkeep.NONE);
         SessionState state =
-                c.transport() == Transport.HTTP ? Fixture.pooled(agent) : Fixture.session(agent);
+                c.transport() == OpampTransport.HTTP
+                        ? DecisionFixtures.pooled(agent)
+                        : DecisionFixtures.session(agent);
         return state.withOffers(history(c));
     }
 
     private static DescriptionSummary description(Kind kind) {
         return switch (kind) {
-            case COLLECTOR -> DescriptionSummary.of(Fixture.IDENTIFYING, Fixture.OTHERS);
+            case COLLECTOR ->
+                    DescriptionSummary.of(DecisionFixtures.IDENTIFYING, DecisionFixtures.OTHERS);
             case BRIDGE_MANAGED, BRIDGE_NOT_MANAGED, BRIDGE_WITHOUT_FLEET -> bridge("standalone");
             case BRIDGE_OPERATOR_MODE -> bridge("operator");
         };
@@ -173,19 +179,22 @@ class ReconcileMatrixTest {
                 switch (c.before()) {
                     case NOTHING -> OfferHistory.NONE;
                     case OFFERED_JUST_NOW ->
-                            OfferHistory.NONE.withOffer(Fixture.NEW, NOW.minusSeconds(1), false);
+                            OfferHistory.NONE.withOffer(
+                                    DecisionFixtures.NEW, NOW.minusSeconds(1), false);
                     case OFFERED_A_MINUTE_AGO ->
-                            OfferHistory.NONE.withOffer(Fixture.NEW, NOW.minusSeconds(60), false);
+                            OfferHistory.NONE.withOffer(
+                                    DecisionFixtures.NEW, NOW.minusSeconds(60), false);
                     case OFFERED_ANOTHER_SINCE ->
                             OfferHistory.NONE
-                                    .withOffer(Fixture.NEW, NOW.minusSeconds(5), false)
-                                    .withOffer(Fixture.OLD, NOW.minusSeconds(1), false);
+                                    .withOffer(DecisionFixtures.NEW, NOW.minusSeconds(5), false)
+                                    .withOffer(DecisionFixtures.OLD, NOW.minusSeconds(1), false);
                     case OFFERED_AS_STALE ->
-                            OfferHistory.NONE.withOffer(Fixture.NEW, NOW.minusSeconds(100), true);
+                            OfferHistory.NONE.withOffer(
+                                    DecisionFixtures.NEW, NOW.minusSeconds(100), true);
                 };
         return c.status().isLong()
                 ? history.withWindow(
-                        Optional.of(new ApplyingWindow(Fixture.NEW, NOW.minus(STALE))),
+                        Optional.of(new ApplyingWindow(DecisionFixtures.NEW, NOW.minus(STALE))),
                         history.staleOffered())
                 : history;
     }
@@ -238,14 +247,14 @@ class ReconcileMatrixTest {
         boolean locked =
                 c.kind() == Kind.BRIDGE_NOT_MANAGED || c.kind() == Kind.BRIDGE_OPERATOR_MODE;
         boolean due = reasonsAgainst(c).isEmpty();
-        if (due && c.transport() == Transport.HTTP && !c.fresh()) {
+        if (due && c.transport() == OpampTransport.HTTP && !c.fresh()) {
             assertThat(decision).as("%s", c).isEqualTo(new Reconciliation.ReadAgain());
             return;
         }
         if (due && c.status() == Status.FAILED_NEW && c.before().isSentLast()) {
             assertThat(decision)
                     .as("%s", c)
-                    .isEqualTo(new Reconciliation.FailedAgain(Fixture.NEW, ""));
+                    .isEqualTo(new Reconciliation.FailedAgain(DecisionFixtures.NEW, ""));
             return;
         }
         assertThat(decision).as("%s", c).isInstanceOf(Owed.class);
@@ -254,7 +263,7 @@ class ReconcileMatrixTest {
                 due
                         ? Optional.of(
                                 new Offer(
-                                        Fixture.NEW,
+                                        DecisionFixtures.NEW,
                                         c.status().isLong()
                                                 ? Optional.of(STALE)
                                                 : Optional.empty()))
@@ -281,7 +290,7 @@ class ReconcileMatrixTest {
 
     @Test
     void whoIsNotStoredIsOwedNothing() {
-        SessionState unknown = Fixture.session(KnownAgent.unknown());
+        SessionState unknown = DecisionFixtures.session(KnownAgent.unknown());
         for (boolean fresh : new boolean[] {true, false}) {
             assertThat(
                             Reconciler.decide(

@@ -1,14 +1,14 @@
 package dev.myriarch.opamp;
 
-import static dev.myriarch.opamp.Fixture.CAPABILITIES;
-import static dev.myriarch.opamp.Fixture.NEW;
-import static dev.myriarch.opamp.Fixture.NOW;
-import static dev.myriarch.opamp.Fixture.OLD;
-import static dev.myriarch.opamp.Fixture.collector;
-import static dev.myriarch.opamp.Fixture.pooled;
-import static dev.myriarch.opamp.Fixture.reported;
-import static dev.myriarch.opamp.Fixture.session;
-import static dev.myriarch.opamp.Fixture.status;
+import static dev.myriarch.opamp.DecisionFixtures.CAPABILITIES;
+import static dev.myriarch.opamp.DecisionFixtures.NEW;
+import static dev.myriarch.opamp.DecisionFixtures.NOW;
+import static dev.myriarch.opamp.DecisionFixtures.OLD;
+import static dev.myriarch.opamp.DecisionFixtures.collector;
+import static dev.myriarch.opamp.DecisionFixtures.pooled;
+import static dev.myriarch.opamp.DecisionFixtures.reported;
+import static dev.myriarch.opamp.DecisionFixtures.session;
+import static dev.myriarch.opamp.DecisionFixtures.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.Reported;
@@ -47,7 +47,7 @@ class ReconcilerTest {
     }
 
     private static SessionState after(SessionState state, AgentMessage message, Instant now) {
-        return MessageDecider.decide(state, message, Fixture.ORIGIN, now).state();
+        return MessageDecider.decide(state, message, DecisionFixtures.ORIGIN, now).state();
     }
 
     @Test

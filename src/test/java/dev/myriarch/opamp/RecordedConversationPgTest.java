@@ -30,11 +30,11 @@ import org.junit.jupiter.api.Test;
 class RecordedConversationPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
 
-    private final Desk desk = new Desk(DATABASE);
+    private final SessionHarness harness = new SessionHarness(DATABASE);
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -45,10 +45,10 @@ class RecordedConversationPgTest {
     @Test
     void aFirstContactRegistersIsAssignedAndOffered() {
         ConfigHash one = offered("002");
-        wants(desk, one);
-        ServerToAgent answer = replay(desk, desk.websocket(), "websocket", "000", "000");
+        wants(harness, one);
+        ServerToAgent answer = replay(harness, harness.websocket(), "websocket", "000", "000");
 
-        Agent agent = desk.agent(SUPERVISOR);
+        Agent agent = harness.agent(SUPERVISOR);
         assertThat(agent.kind()).isEqualTo(AgentKind.COLLECTOR);
         assertThat(agent.connection().online()).isTrue();
         assertThat(agent.description().version()).isEqualTo("0.149.0");
@@ -56,9 +56,9 @@ class RecordedConversationPgTest {
         assertThat(agent.credential()).isEqualTo("token:1");
         assertThat(agent.reported().healthy()).contains(false);
         assertThat(agent.reported().effectiveConfig()).isPresent();
-        assertThat(desk.assigned).containsOnly(SUPERVISOR);
+        assertThat(harness.assigned).containsOnly(SUPERVISOR);
         // The component set is not known yet; the description was there.
-        assertThat(answer.getFlags()).isEqualTo(Answers.COMPONENTS);
+        assertThat(answer.getFlags()).isEqualTo(ServerMessages.COMPONENTS);
         assertThat(answer.getRemoteConfig().getConfigHash().toByteArray()).isEqualTo(one.toBytes());
         assertThat(answer.getRemoteConfig().getConfig().getConfigMapMap())
                 .containsOnlyKeys("myriarch.yaml");
@@ -68,193 +68,198 @@ class RecordedConversationPgTest {
                                 .getConfigMapOrThrow("myriarch.yaml")
                                 .getContentType())
                 .isEqualTo("text/yaml");
-        assertThat(desk.eventTypes(SUPERVISOR)).containsExactly("registered", "config_offered");
+        assertThat(harness.eventTypes(SUPERVISOR)).containsExactly("registered", "config_offered");
     }
 
     @Test
     void applyingThenAppliedAreStoredAndNothingIsOfferedAgain() {
         ConfigHash one = offered("002");
-        wants(desk, one);
-        Conversation conversation = desk.websocket();
-        replay(desk, conversation, "websocket", "000", "002");
-        assertThat(status(desk.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLYING);
-        assertThat(replay(desk, conversation, "websocket", "004", "004").hasRemoteConfig())
+        wants(harness, one);
+        OpampConversation conversation = harness.websocket();
+        replay(harness, conversation, "websocket", "000", "002");
+        assertThat(status(harness.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLYING);
+        assertThat(replay(harness, conversation, "websocket", "004", "004").hasRemoteConfig())
                 .isFalse();
-        assertThat(desk.agent(SUPERVISOR).reported().healthy()).contains(true);
-        ServerToAgent answer = replay(desk, conversation, "websocket", "006", "006");
+        assertThat(harness.agent(SUPERVISOR).reported().healthy()).contains(true);
+        ServerToAgent answer = replay(harness, conversation, "websocket", "006", "006");
         assertThat(answer.hasRemoteConfig()).isFalse();
-        assertThat(status(desk.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLIED);
-        assertThat(desk.eventTypes(SUPERVISOR)).endsWith("config_applied");
+        assertThat(status(harness.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLIED);
+        assertThat(harness.eventTypes(SUPERVISOR)).endsWith("config_applied");
 
-        int assignments = desk.assigned.size();
-        replay(desk, conversation, "websocket", "009", "009");
-        ConfigHash set = desk.agent(SUPERVISOR).reported().components().orElseThrow().set();
-        assertThat(desk.store.components(set).orElseThrow()).containsKey("receivers");
-        assertThat(desk.assigned).hasSize(assignments + 1);
+        int assignments = harness.assigned.size();
+        replay(harness, conversation, "websocket", "009", "009");
+        ConfigHash set = harness.agent(SUPERVISOR).reported().components().orElseThrow().set();
+        assertThat(harness.store.components(set).orElseThrow()).containsKey("receivers");
+        assertThat(harness.assigned).hasSize(assignments + 1);
         // The full state repeats everything, and nothing of it is news.
-        desk.database.takeStatements();
-        replay(desk, conversation, "websocket", "012", "012");
-        assertThat(desk.database.takeStatements()).isEmpty();
+        harness.database.takeStatements();
+        replay(harness, conversation, "websocket", "012", "012");
+        assertThat(harness.database.takeStatements()).isEmpty();
     }
 
     @Test
     void aFailedConfigurationIsMarkedAndNotOfferedAgainWhileTheCollectorCrashes() {
         ConfigHash broken = offered("026");
-        Conversation conversation = desk.websocket();
-        wants(desk, offered("002"));
-        replay(desk, conversation, "websocket", "000", "023");
-        desk.desire(SUPERVISOR, broken);
-        desk.rendered.put(broken, new byte[] {'b'});
-        desk.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
+        OpampConversation conversation = harness.websocket();
+        wants(harness, offered("002"));
+        replay(harness, conversation, "websocket", "000", "023");
+        harness.desire(SUPERVISOR, broken);
+        harness.rendered.put(broken, new byte[] {'b'});
+        harness.sessions.find(SUPERVISOR).orElseThrow().wantRefresh();
 
-        replay(desk, conversation, "websocket", "026", "034");
-        Agent agent = desk.agent(SUPERVISOR);
+        replay(harness, conversation, "websocket", "026", "034");
+        Agent agent = harness.agent(SUPERVISOR);
         assertThat(status(agent)).isEqualTo(RemoteConfigStatus.FAILED);
         assertThat(agent.assignment().failed()).contains(broken);
         assertThat(agent.reported().healthy()).contains(false);
-        assertThat(desk.eventTypes(SUPERVISOR)).contains("config_failed", "health_changed");
+        assertThat(harness.eventTypes(SUPERVISOR)).contains("config_failed", "health_changed");
 
         for (Recording crash : Recording.agent("websocket", "036", "040")) {
-            desk.clock.advance(Duration.ofMinutes(2));
-            assertThat(Desk.answer(conversation, crash.agentMessage()).hasRemoteConfig()).isFalse();
+            harness.clock.advance(Duration.ofMinutes(2));
+            assertThat(SessionHarness.answer(conversation, crash.agentMessage()).hasRemoteConfig())
+                    .isFalse();
         }
     }
 
     @Test
     void aGoodConfigurationAfterABrokenOneIsOfferedAndApplied() {
-        Conversation conversation = desk.websocket();
-        replay(desk, conversation, "websocket", "000", "040");
+        OpampConversation conversation = harness.websocket();
+        replay(harness, conversation, "websocket", "000", "040");
         ConfigHash two = offered("043");
-        desk.rendered.put(two, new byte[] {'c'});
-        desk.desire(SUPERVISOR, two);
-        AgentSession session = desk.sessions.find(SUPERVISOR).orElseThrow();
-        desk.manager.pushes().push(session);
-        Desk.Sent sent = (Desk.Sent) session.channel().orElseThrow();
+        harness.rendered.put(two, new byte[] {'c'});
+        harness.desire(SUPERVISOR, two);
+        AgentSession session = harness.sessions.find(SUPERVISOR).orElseThrow();
+        harness.manager.pushes().push(session);
+        SessionHarness.Sent sent = (SessionHarness.Sent) session.channel().orElseThrow();
         assertThat(sent.messages).hasSize(1);
         assertThat(sent.messages.getFirst().hasRemoteConfig()).isTrue();
-        replay(desk, conversation, "websocket", "043", "051");
-        assertThat(status(desk.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLIED);
-        assertThat(desk.agent(SUPERVISOR).reported().healthy()).contains(true);
+        replay(harness, conversation, "websocket", "043", "051");
+        assertThat(status(harness.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLIED);
+        assertThat(harness.agent(SUPERVISOR).reported().healthy()).contains(true);
     }
 
     @Test
     void aCrashLoopIsSeenAndTheRecoveryToo() {
-        Conversation conversation = desk.websocket();
-        replay(desk, conversation, "websocket", "000", "098");
-        assertThat(status(desk.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.FAILED);
-        assertThat(desk.agent(SUPERVISOR).reported().healthy()).contains(false);
-        replay(desk, conversation, "websocket", "101", "107");
-        assertThat(status(desk.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLIED);
-        assertThat(desk.agent(SUPERVISOR).reported().healthy()).contains(true);
+        OpampConversation conversation = harness.websocket();
+        replay(harness, conversation, "websocket", "000", "098");
+        assertThat(status(harness.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.FAILED);
+        assertThat(harness.agent(SUPERVISOR).reported().healthy()).contains(false);
+        replay(harness, conversation, "websocket", "101", "107");
+        assertThat(status(harness.agent(SUPERVISOR))).isEqualTo(RemoteConfigStatus.APPLIED);
+        assertThat(harness.agent(SUPERVISOR).reported().healthy()).contains(true);
     }
 
     @Test
     void anAgentThatChangesItsConnectionSettingsStartsAgain() {
-        Conversation first = desk.websocket();
-        replay(desk, first, "websocket", "000", "121");
-        Agent gone = desk.agent(SUPERVISOR);
+        OpampConversation first = harness.websocket();
+        replay(harness, first, "websocket", "000", "121");
+        Agent gone = harness.agent(SUPERVISOR);
         assertThat(gone.connection().online()).isFalse();
         assertThat(gone.connection().cause()).contains(DisconnectCause.AGENT);
 
-        Conversation second = desk.websocket();
-        ServerToAgent answer = replay(desk, second, "websocket", "123", "123");
-        assertThat(answer.getFlags() & Answers.FULL_STATE).isZero();
-        assertThat(desk.agent(SUPERVISOR).connection().online()).isTrue();
+        OpampConversation second = harness.websocket();
+        ServerToAgent answer = replay(harness, second, "websocket", "123", "123");
+        assertThat(answer.getFlags() & ServerMessages.FULL_STATE).isZero();
+        assertThat(harness.agent(SUPERVISOR).connection().online()).isTrue();
         // As it says, until its collector reports again.
-        assertThat(desk.agent(SUPERVISOR).reported().healthy()).contains(false);
-        replay(desk, second, "websocket", "125", "125");
-        desk.database.takeStatements();
-        replay(desk, second, "websocket", "127", "131");
-        assertThat(desk.database.takeStatements()).isEmpty();
+        assertThat(harness.agent(SUPERVISOR).reported().healthy()).contains(false);
+        replay(harness, second, "websocket", "125", "125");
+        harness.database.takeStatements();
+        replay(harness, second, "websocket", "127", "131");
+        assertThat(harness.database.takeStatements()).isEmpty();
     }
 
     @Test
     void aUidThatNobodyIssuedClosesTheConnection() {
-        Conversation conversation = desk.websocket();
-        replay(desk, conversation, "websocket", "123", "131");
+        OpampConversation conversation = harness.websocket();
+        replay(harness, conversation, "websocket", "123", "131");
         AgentToServer renamed =
                 Recording.agent("websocket", "134", "134").getFirst().agentMessage();
-        assertThat(conversation.receive(renamed)).isInstanceOf(Conversation.Reply.Close.class);
-        assertThat(desk.agents()).isEqualTo(1);
+        assertThat(conversation.receive(renamed)).isInstanceOf(OpampConversation.Reply.Close.class);
+        assertThat(harness.agents()).isEqualTo(1);
     }
 
     @Test
     void aServerWithoutMemoryAsksForTheFullState() {
-        ServerToAgent answer = replay(desk, desk.websocket(), "restart", "b-000", "b-000");
-        assertThat(answer.getFlags()).isEqualTo(Answers.FULL_STATE);
-        assertThat(desk.agents()).isZero();
+        ServerToAgent answer = replay(harness, harness.websocket(), "restart", "b-000", "b-000");
+        assertThat(answer.getFlags()).isEqualTo(ServerMessages.FULL_STATE);
+        assertThat(harness.agents()).isZero();
     }
 
     @Test
     void aServerThatRemembersAsksAsWellAndKeepsWhatItKnows() {
-        replay(desk, desk.websocket(), "restart", "a-000", "a-014");
+        replay(harness, harness.websocket(), "restart", "a-000", "a-014");
         AgentId id = id(Recording.agent("restart", "a-000", "a-000").getFirst());
-        ServerToAgent answer = replay(desk, desk.websocket(), "restart", "b-000", "b-000");
-        assertThat(answer.getFlags() & Answers.FULL_STATE).isEqualTo(Answers.FULL_STATE);
-        assertThat(status(desk.agent(id))).isEqualTo(RemoteConfigStatus.APPLIED);
-        assertThat(desk.agent(id).connection().online()).isTrue();
+        ServerToAgent answer = replay(harness, harness.websocket(), "restart", "b-000", "b-000");
+        assertThat(answer.getFlags() & ServerMessages.FULL_STATE)
+                .isEqualTo(ServerMessages.FULL_STATE);
+        assertThat(status(harness.agent(id))).isEqualTo(RemoteConfigStatus.APPLIED);
+        assertThat(harness.agent(id).connection().online()).isTrue();
     }
 
     @Test
     void aSupervisorThatIsShutDownIsAPlannedStop() {
-        Conversation first = desk.websocket();
-        replay(desk, first, "restart", "a-000", "a-014");
-        Conversation second = desk.websocket();
-        replay(desk, second, "restart", "b-000", "b-006");
+        OpampConversation first = harness.websocket();
+        replay(harness, first, "restart", "a-000", "a-014");
+        OpampConversation second = harness.websocket();
+        replay(harness, second, "restart", "b-000", "b-006");
         AgentId id = id(Recording.agent("restart", "a-000", "a-000").getFirst());
-        Agent agent = desk.agent(id);
+        Agent agent = harness.agent(id);
         assertThat(agent.connection().online()).isFalse();
         assertThat(agent.connection().cause()).contains(DisconnectCause.AGENT);
         // Its last word; that a stop is no failure is for the reader to say.
         assertThat(agent.reported().healthy()).contains(false);
         assertThat(agent.reported().health().toString()).contains("Supervisor is shutdown");
-        AgentEvent last = AgentEvents.latest(desk.store, id, 1).getFirst();
+        AgentEvent last = AgentEvents.latest(harness.store, id, 1).getFirst();
         assertThat(last.text()).isEqualTo("planned stop of the agent");
         assertThat(last.severity()).isEqualTo("info");
         // The end of the socket, and of the one that was replaced, changes nothing more.
         second.end(Presence.Ending.of(DisconnectCause.NETWORK));
         first.end(Presence.Ending.of(DisconnectCause.NETWORK));
-        assertThat(desk.agent(id).connection().cause()).contains(DisconnectCause.AGENT);
+        assertThat(harness.agent(id).connection().cause()).contains(DisconnectCause.AGENT);
 
-        replay(desk, desk.websocket(), "restart", "b-008", "b-016");
-        assertThat(desk.agent(id).connection().online()).isTrue();
-        assertThat(desk.agent(id).reported().healthy()).contains(true);
-        assertThat(status(desk.agent(id))).isEqualTo(RemoteConfigStatus.APPLIED);
+        replay(harness, harness.websocket(), "restart", "b-008", "b-016");
+        assertThat(harness.agent(id).connection().online()).isTrue();
+        assertThat(harness.agent(id).reported().healthy()).contains(true);
+        assertThat(status(harness.agent(id))).isEqualTo(RemoteConfigStatus.APPLIED);
         // Only that it was killed in between was news.
-        assertThat(desk.eventTypes(id)).filteredOn("health_changed"::equals).hasSize(2);
+        assertThat(harness.eventTypes(id)).filteredOn("health_changed"::equals).hasSize(2);
     }
 
     @Test
     void aCollectorThatIsKilledIsUnhealthyUntilItRunsAgain() {
-        Conversation conversation = desk.websocket();
+        OpampConversation conversation = harness.websocket();
         AgentId id = id(Recording.agent("restart", "a-000", "a-000").getFirst());
-        replay(desk, conversation, "restart", "a-000", "a-012");
-        assertThat(desk.agent(id).reported().healthy()).contains(false);
-        replay(desk, conversation, "restart", "a-014", "a-014");
-        assertThat(desk.agent(id).reported().healthy()).contains(true);
-        assertThat(desk.eventTypes(id)).endsWith("health_changed", "health_changed");
+        replay(harness, conversation, "restart", "a-000", "a-012");
+        assertThat(harness.agent(id).reported().healthy()).contains(false);
+        replay(harness, conversation, "restart", "a-014", "a-014");
+        assertThat(harness.agent(id).reported().healthy()).contains(true);
+        assertThat(harness.eventTypes(id)).endsWith("health_changed", "health_changed");
     }
 
     @Test
     void pollsOfOneAgentShareASession() {
-        wants(desk, offered("002"));
+        wants(harness, offered("002"));
         List<Recording> polls = Recording.agent("http", "000", "008");
         AgentId id = id(polls.getFirst());
         for (Recording poll : polls) {
-            desk.clock.set(Fixture.NOW.plusMillis(poll.millis()));
+            harness.clock.set(DecisionFixtures.NOW.plusMillis(poll.millis()));
             if (poll.name().equals("008")) {
-                desk.database.takeStatements();
+                harness.database.takeStatements();
             }
             ServerToAgent answer =
-                    Desk.answer(
-                            desk.conversation(
-                                    Desk.TOKEN, "192.0.2.1", Transport.HTTP, new Desk.Sent()),
+                    SessionHarness.answer(
+                            harness.conversation(
+                                    SessionHarness.TOKEN,
+                                    "192.0.2.1",
+                                    OpampTransport.HTTP,
+                                    new SessionHarness.Sent()),
                             poll.agentMessage());
             assertThat(answer.hasRemoteConfig()).isEqualTo(poll.name().equals("000"));
-            assertThat(answer.getFlags() & Answers.FULL_STATE).isZero();
+            assertThat(answer.getFlags() & ServerMessages.FULL_STATE).isZero();
         }
-        assertThat(desk.database.takeStatements()).isEmpty();
-        assertThat(status(desk.agent(id))).isEqualTo(RemoteConfigStatus.APPLIED);
-        assertThat(desk.agent(id).connection().transport()).contains("http");
+        assertThat(harness.database.takeStatements()).isEmpty();
+        assertThat(status(harness.agent(id))).isEqualTo(RemoteConfigStatus.APPLIED);
+        assertThat(harness.agent(id).connection().transport()).contains("http");
     }
 }

@@ -32,19 +32,23 @@ final class Replay {
     }
 
     /** Lets every assignment want a configuration. */
-    static void wants(Desk desk, ConfigHash hash) {
-        desk.rendered.put(hash, new byte[] {'a'});
-        desk.desired = Optional.of(hash);
+    static void wants(SessionHarness harness, ConfigHash hash) {
+        harness.rendered.put(hash, new byte[] {'a'});
+        harness.desired = Optional.of(hash);
     }
 
     /** Plays the messages of the agent, both ends included; returns the last answer. */
     static ServerToAgent replay(
-            Desk desk, Conversation conversation, String folder, String first, String last) {
+            SessionHarness harness,
+            OpampConversation conversation,
+            String folder,
+            String first,
+            String last) {
         ServerToAgent answer = ServerToAgent.getDefaultInstance();
         for (Recording recording : Recording.agent(folder, first, last)) {
             AgentToServer message = recording.agentMessage();
-            desk.clock.set(Fixture.NOW.plusMillis(recording.millis()));
-            answer = Desk.answer(conversation, message);
+            harness.clock.set(DecisionFixtures.NOW.plusMillis(recording.millis()));
+            answer = SessionHarness.answer(conversation, message);
             assertThat(answer.hasErrorResponse()).as(recording.name()).isFalse();
             assertThat(answer.getInstanceUid()).isEqualTo(message.getInstanceUid());
             assertThat(answer.getCapabilities()).isEqualTo(0x1F);

@@ -31,12 +31,12 @@ class SdkAgentPgTest {
     /** Status, remote configuration and its status, heartbeats. */
     private static final long OF_SDK = 0x3003;
 
-    private final Desk desk = new Desk(DATABASE);
-    private final Conversation conversation = desk.websocket();
+    private final SessionHarness harness = new SessionHarness(DATABASE);
+    private final OpampConversation conversation = harness.websocket();
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -58,7 +58,7 @@ class SdkAgentPgTest {
     }
 
     private void assertUnassignedSdk() {
-        Agent agent = desk.agent(ID);
+        Agent agent = harness.agent(ID);
         assertThat(agent.kind()).isEqualTo(AgentKind.SDK);
         assertThat(agent.assignment().fleet()).isEmpty();
         assertThat(agent.assignment().desired()).isEmpty();
@@ -78,34 +78,38 @@ class SdkAgentPgTest {
     })
     void theServerAndTheMigrationAgreeOnTheKind(
             String service, long capabilities, String keys, AgentKind kind) throws IOException {
-        desk.desired = Optional.of(desk.render("receivers: {}\n"));
+        harness.desired = Optional.of(harness.render("receivers: {}\n"));
 
         boolean offered =
-                Desk.answer(conversation, described(0, capabilities, service, keys.split(" ")))
+                SessionHarness.answer(
+                                conversation, described(0, capabilities, service, keys.split(" ")))
                         .hasRemoteConfig();
 
-        assertThat(desk.agent(ID).kind()).isEqualTo(kind);
+        assertThat(harness.agent(ID).kind()).isEqualTo(kind);
         assertThat(offered).isEqualTo(kind == AgentKind.COLLECTOR);
 
         // As a release without this kind stored it.
         execute("UPDATE agents SET kind = 'collector'");
-        desk.desire(ID, desk.desired.orElseThrow());
+        harness.desire(ID, harness.desired.orElseThrow());
         execute(migration());
         if (kind == AgentKind.SDK) {
             assertUnassignedSdk();
         } else {
-            assertThat(desk.agent(ID).assignment().desired()).isEqualTo(desk.desired);
+            assertThat(harness.agent(ID).assignment().desired()).isEqualTo(harness.desired);
         }
     }
 
     @Test
     void aCollectorThatTurnsOutToBeAnSdkLosesItsFleet() {
-        desk.desired = Optional.of(desk.render("receivers: {}\n"));
-        assertThat(Desk.answer(conversation, described(0, OF_SDK, "checkout")).hasRemoteConfig())
+        harness.desired = Optional.of(harness.render("receivers: {}\n"));
+        assertThat(
+                        SessionHarness.answer(conversation, described(0, OF_SDK, "checkout"))
+                                .hasRemoteConfig())
                 .isTrue();
 
         assertThat(
-                        Desk.answer(desk.websocket(), described(1, OF_SDK, "checkout", SDK))
+                        SessionHarness.answer(
+                                        harness.websocket(), described(1, OF_SDK, "checkout", SDK))
                                 .hasRemoteConfig())
                 .isFalse();
 
@@ -121,9 +125,9 @@ class SdkAgentPgTest {
                 .addIdentifyingAttributes(AgentMessages.attribute("service.name", "gateway"))
                 .addNonIdentifyingAttributes(AgentMessages.attribute(SDK, "go"));
 
-        Desk.answer(conversation, first.build());
+        SessionHarness.answer(conversation, first.build());
 
-        assertThat(desk.agent(ID).kind()).isEqualTo(AgentKind.COLLECTOR);
+        assertThat(harness.agent(ID).kind()).isEqualTo(AgentKind.COLLECTOR);
     }
 
     private static String migration() throws IOException {

@@ -11,15 +11,16 @@ import org.junit.jupiter.api.Test;
 
 /** When the numbers of the messages mean that something was lost. */
 class SequenceTest {
-    private static final KnownAgent AGENT = Fixture.collector(Optional.empty(), Optional.empty());
+    private static final KnownAgent AGENT =
+            DecisionFixtures.collector(Optional.empty(), Optional.empty());
 
-    private Origin origin = Fixture.ORIGIN;
-    private Instant now = Fixture.NOW;
-    private SessionState state = Fixture.session(AGENT);
+    private MessageOrigin origin = DecisionFixtures.ORIGIN;
+    private Instant now = DecisionFixtures.NOW;
+    private SessionState state = DecisionFixtures.session(AGENT);
 
     private boolean asksForEverything(long sequence) {
         MessageDecision decision =
-                MessageDecider.decide(state, Fixture.heartbeat(sequence), origin, now);
+                MessageDecider.decide(state, DecisionFixtures.heartbeat(sequence), origin, now);
         state = decision.state();
         return decision.requestFullState();
     }
@@ -34,7 +35,7 @@ class SequenceTest {
 
     @Test
     void pollsThatReachTwoReplicasInTurnAskForEverythingOnceInAWhile() {
-        state = Fixture.pooled(AGENT);
+        state = DecisionFixtures.pooled(AGENT);
         List<Long> asked = new ArrayList<>();
         // This replica hears every other message, one a minute.
         for (long sequence = 9; sequence < 49; sequence += 2) {
@@ -48,8 +49,8 @@ class SequenceTest {
 
     @Test
     void onTheOnlyReplicaEveryGapOfAPollingAgentCounts() {
-        state = Fixture.pooled(AGENT);
-        origin = new Origin(origin.peer(), origin.replica(), origin.connection(), true);
+        state = DecisionFixtures.pooled(AGENT);
+        origin = new MessageOrigin(origin.peer(), origin.replica(), origin.connection(), true);
         for (long sequence : new long[] {9, 11, 11, 20, 3}) {
             assertThat(asksForEverything(sequence)).as("%d", sequence).isTrue();
         }
@@ -58,14 +59,14 @@ class SequenceTest {
 
     @Test
     void theFirstGapCountsRightAfterAnotherRequestForTheFullState() {
-        state = Fixture.pooled(AGENT).askingForFullState(now);
+        state = DecisionFixtures.pooled(AGENT).askingForFullState(now);
         assertThat(asksForEverything(8)).isFalse();
         assertThat(asksForEverything(12)).isTrue();
     }
 
     @Test
     void aGapDuringThePauseIsRequestedAfterIt() {
-        state = Fixture.pooled(AGENT);
+        state = DecisionFixtures.pooled(AGENT);
         assertThat(asksForEverything(9)).isTrue();
         assertThat(asksForEverything(11)).isFalse();
         assertThat(asksForEverything(12)).isFalse();
@@ -77,7 +78,7 @@ class SequenceTest {
 
     @Test
     void aMachineThatWasSetBackIsAskedAtOnceAndOnce() {
-        state = Fixture.pooled(AGENT);
+        state = DecisionFixtures.pooled(AGENT);
         assertThat(asksForEverything(8)).isFalse();
         assertThat(asksForEverything(3)).isTrue();
         assertThat(asksForEverything(4)).isFalse();
@@ -87,7 +88,7 @@ class SequenceTest {
 
     @Test
     void numbersAreUnsigned() {
-        state = Fixture.pooled(AGENT).withSequence(Long.MAX_VALUE);
+        state = DecisionFixtures.pooled(AGENT).withSequence(Long.MAX_VALUE);
         assertThat(asksForEverything(Long.MIN_VALUE)).isFalse();
         state = state.withSequence(-1);
         assertThat(asksForEverything(0)).isFalse();

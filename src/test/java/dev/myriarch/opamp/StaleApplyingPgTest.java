@@ -30,14 +30,14 @@ class StaleApplyingPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final AgentId ID = new AgentId(new UUID(3, 3));
 
-    private final Desk desk = new Desk(DATABASE);
-    private final ConfigHash wanted = desk.render("a: 1\n");
-    private final Conversation first = desk.websocket();
+    private final SessionHarness harness = new SessionHarness(DATABASE);
+    private final ConfigHash wanted = harness.render("a: 1\n");
+    private final OpampConversation first = harness.websocket();
     private long sequence;
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -48,7 +48,7 @@ class StaleApplyingPgTest {
     /** The agent was offered the configuration and is applying it since. */
     @BeforeEach
     void apply() {
-        desk.desired = Optional.of(wanted);
+        harness.desired = Optional.of(wanted);
         assertThat(offers(first, described())).isTrue();
         assertThat(offers(first, applying())).isFalse();
     }
@@ -82,29 +82,30 @@ class StaleApplyingPgTest {
         return message.build();
     }
 
-    private static boolean offers(Conversation conversation, AgentToServer message) {
-        return Desk.answer(conversation, message).hasRemoteConfig();
+    private static boolean offers(OpampConversation conversation, AgentToServer message) {
+        return SessionHarness.answer(conversation, message).hasRemoteConfig();
     }
 
-    private Conversation polling() {
-        return desk.conversation(Desk.TOKEN, "192.0.2.1", Transport.HTTP, new Desk.Sent());
+    private OpampConversation polling() {
+        return harness.conversation(
+                SessionHarness.TOKEN, "192.0.2.1", OpampTransport.HTTP, new SessionHarness.Sent());
     }
 
     private void wait90Seconds() {
-        desk.clock.advance(Duration.ofSeconds(90));
+        harness.clock.advance(Duration.ofSeconds(90));
     }
 
     private AgentEvent lastEvent() {
-        return AgentEvents.latest(desk.store, ID, 1).getFirst();
+        return AgentEvents.latest(harness.store, ID, 1).getFirst();
     }
 
     @Test
     void afterAReconnectItIsOfferedOnceMoreAndThatIsTold() {
-        Conversation second = desk.websocket();
+        OpampConversation second = harness.websocket();
         assertThat(offers(second, applying())).isFalse();
-        desk.clock.advance(Duration.ofSeconds(89));
+        harness.clock.advance(Duration.ofSeconds(89));
         assertThat(offers(second, heartbeat())).isFalse();
-        desk.clock.advance(Duration.ofSeconds(1));
+        harness.clock.advance(Duration.ofSeconds(1));
         assertThat(offers(second, heartbeat())).isTrue();
         assertThat(lastEvent().type()).isEqualTo("config_offered");
         assertThat(lastEvent().severity()).isEqualTo("warning");
@@ -113,7 +114,7 @@ class StaleApplyingPgTest {
                 .containsEntry("reason", Value.of("stale_applying"))
                 .containsEntry("resync", Value.of("false"))
                 .containsEntry("applyingSeconds", Value.of("90"));
-        assertThat(desk.registry.expose())
+        assertThat(harness.registry.expose())
                 .contains("myriarch_opamp_config_reoffers_total{reason=\"stale_applying\"} 1\n");
         wait90Seconds();
         assertThat(offers(second, heartbeat())).isFalse();
@@ -127,8 +128,8 @@ class StaleApplyingPgTest {
 
     @Test
     void aConnectionThatHeardNoStatusOffersNothing() {
-        Conversation second = desk.websocket();
-        Desk.answer(second, heartbeat());
+        OpampConversation second = harness.websocket();
+        SessionHarness.answer(second, heartbeat());
         wait90Seconds();
         assertThat(offers(second, heartbeat())).isFalse();
     }
@@ -136,35 +137,35 @@ class StaleApplyingPgTest {
     @Test
     void whatIsNotStoredForAMomentIsOfferedLater() {
         ConfigHash other = new ConfigHash("cc".repeat(32));
-        desk.desire(ID, other);
-        Conversation second = desk.websocket();
-        Desk.answer(second, applying(other));
+        harness.desire(ID, other);
+        OpampConversation second = harness.websocket();
+        SessionHarness.answer(second, applying(other));
         wait90Seconds();
         assertThat(offers(second, heartbeat())).isFalse();
-        desk.rendered.put(other, new byte[] {'b'});
-        desk.clock.advance(OfferHistory.PAUSE);
+        harness.rendered.put(other, new byte[] {'b'});
+        harness.clock.advance(OfferHistory.PAUSE);
         assertThat(offers(second, heartbeat())).isTrue();
         assertThat(lastEvent().severity()).isEqualTo("warning");
     }
 
     @Test
     void anAgentThatPollsIsReadOnceBeforeTheOffer() {
-        Desk.answer(polling(), applying());
+        SessionHarness.answer(polling(), applying());
         wait90Seconds();
-        desk.database.takeStatements();
+        harness.database.takeStatements();
         assertThat(offers(polling(), heartbeat())).isTrue();
-        assertThat(desk.database.takeStatements())
+        assertThat(harness.database.takeStatements())
                 .filteredOn(sql -> sql.startsWith("SELECT"))
                 .hasSize(1);
     }
 
     @Test
     void whatAnotherReplicaHeardMeanwhileCounts() {
-        Desk.answer(polling(), applying());
+        SessionHarness.answer(polling(), applying());
         wait90Seconds();
-        Instant now = desk.clock.instant();
+        Instant now = harness.clock.instant();
         AgentReports.remoteConfig(
-                desk.store,
+                harness.store,
                 ID,
                 new Reported.RemoteConfig(
                         Optional.of(wanted), RemoteConfigStatus.APPLIED, "", now));
@@ -173,11 +174,12 @@ class StaleApplyingPgTest {
 
     @Test
     void aReadThatFailsCostsNoAnswerAndTheNextOneTriesAgain() {
-        Desk.answer(polling(), applying());
+        SessionHarness.answer(polling(), applying());
         wait90Seconds();
-        desk.database.setAway(true);
-        assertThat(Desk.answer(polling(), heartbeat())).isEqualTo(Answers.to(ID).build());
-        desk.database.setAway(false);
+        harness.database.setAway(true);
+        assertThat(SessionHarness.answer(polling(), heartbeat()))
+                .isEqualTo(ServerMessages.to(ID).build());
+        harness.database.setAway(false);
         assertThat(offers(polling(), heartbeat())).isTrue();
     }
 }

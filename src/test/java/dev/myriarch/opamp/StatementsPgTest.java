@@ -38,19 +38,19 @@ final class StatementsPgTest {
     private static final int MANY = 1000;
 
     private final TestDatabase test = TestDatabase.create();
-    private final Crowd crowd = new Crowd(test);
+    private final FleetHarness agents = new FleetHarness(test);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     @AfterEach
     void close() {
         threads.close();
-        crowd.close();
+        agents.close();
         test.close();
     }
 
     /** Verb and table of everything that was asked since the last call. */
     private List<String> taken() {
-        return crowd.database.takeStatements().stream()
+        return agents.database.takeStatements().stream()
                 .map(sql ->
                         sql.replaceAll("(?s)^(BEGIN|SELECT).*?(FROM (\\w+).*)?$", "$1 $3")
                                 .replaceAll("(?s)^(INSERT|UPDATE)( INTO)? (\\w+).*$", "$1 $3")
@@ -59,19 +59,19 @@ final class StatementsPgTest {
     }
 
     /** A registered agent that runs its configuration, and so has nothing to tell. */
-    private Crowd.Member settled(int number) {
-        Crowd.Member member = crowd.member(number);
+    private FleetHarness.Member settled(int number) {
+        FleetHarness.Member member = agents.member(number);
         member.applied(member.introduce().getRemoteConfig());
         return member;
     }
 
     @Test
     void aRegistrationIsTwoTransactionsAndAnEvent() {
-        crowd.activate("r1", "");
+        agents.activate("r1", "");
         // The configuration of the fleet is stored and read once.
         settled(1);
-        crowd.database.takeStatements();
-        Crowd.Member member = crowd.member(2);
+        agents.database.takeStatements();
+        FleetHarness.Member member = agents.member(2);
         assertThat(member.introduce().hasRemoteConfig()).isTrue();
         assertThat(taken())
                 .containsExactly(
@@ -88,17 +88,17 @@ final class StatementsPgTest {
                         // Whether an updater names it.
                         "SELECT agents",
                         "INSERT agent_events");
-        assertThat(AgentEvents.latest(crowd.reads, member.id, MANY).reversed())
+        assertThat(AgentEvents.latest(agents.reads, member.id, MANY).reversed())
                 .extracting(AgentEvent::type)
                 .containsExactly("registered", "fleet_changed", "config_offered");
     }
 
     @Test
     void aStatusIsOneTransaction() {
-        crowd.activate("r1", "");
-        Crowd.Member member = crowd.member(1);
+        agents.activate("r1", "");
+        FleetHarness.Member member = agents.member(1);
         ServerToAgent offer = member.introduce();
-        crowd.database.takeStatements();
+        agents.database.takeStatements();
         member.applied(offer.getRemoteConfig());
         assertThat(taken()).containsExactly("BEGIN", "UPDATE agents", "INSERT agent_events");
         member.applied(offer.getRemoteConfig());
@@ -107,35 +107,35 @@ final class StatementsPgTest {
 
     @Test
     void aReconnectionIsOneReadAndOneTransactionAndItsFullStateNothing() {
-        crowd.activate("r1", "");
-        Crowd.Member member = settled(1);
-        crowd.database.takeStatements();
+        agents.activate("r1", "");
+        FleetHarness.Member member = settled(1);
+        agents.database.takeStatements();
         member.reconnect();
         assertThat(taken()).containsExactly("BEGIN", "UPDATE agents", "INSERT agent_events");
-        assertThat(member.heartbeat().getFlags()).isEqualTo(Answers.FULL_STATE);
+        assertThat(member.heartbeat().getFlags()).isEqualTo(ServerMessages.FULL_STATE);
         assertThat(taken())
                 .containsExactly("SELECT agents", "BEGIN", "UPDATE agents", "INSERT agent_events");
         assertThat(member.introduce().hasRemoteConfig()).isFalse();
         assertThat(taken()).isEmpty();
-        assertThat(crowd.reads.find(member.id).orElseThrow().connection().online()).isTrue();
+        assertThat(agents.reads.find(member.id).orElseThrow().connection().online()).isTrue();
     }
 
     @Test
     void anEvaluationOfEverybodyIsAReadAndATransactionForAHundred() {
-        crowd.activate("r1", "");
+        agents.activate("r1", "");
         for (int i = 0; i < 250; i++) {
             settled(i);
         }
-        crowd.activate("r2", "extensions: {pprof: {}}\n");
-        crowd.database.takeStatements();
-        assertThat(crowd.assignment.reassignAll()).isEqualTo(250);
+        agents.activate("r2", "extensions: {pprof: {}}\n");
+        agents.database.takeStatements();
+        assertThat(agents.assignment.reassignAll()).isEqualTo(250);
         List<String> statements = taken();
         assertThat(statements.stream().filter("BEGIN"::equals)).hasSize(3);
         assertThat(statements.stream().filter("UPDATE agents"::equals)).hasSize(3);
         // All ids, and a read of each hundred.
         assertThat(statements.stream().filter("SELECT agents"::equals)).hasSize(4);
-        crowd.database.takeStatements();
-        assertThat(crowd.assignment.reassignAll()).isZero();
+        agents.database.takeStatements();
+        assertThat(agents.assignment.reassignAll()).isZero();
         assertThat(taken()).containsOnly("SELECT agents").hasSize(4);
     }
 
@@ -143,7 +143,7 @@ final class StatementsPgTest {
     private void together(List<? extends Runnable> tasks, int readers) throws Exception {
         CountDownLatch gate = new CountDownLatch(1);
         AtomicBoolean held = new AtomicBoolean();
-        crowd.database.setBefore(_ -> {
+        agents.database.setBefore(_ -> {
             if (held.compareAndSet(false, true)) {
                 await(gate);
             }
@@ -158,15 +158,15 @@ final class StatementsPgTest {
                     LONG,
                     () ->
                             held.get()
-                                    && crowd.reads.waitingReads() == readers - 1
-                                    && crowd.manager.pushes().waiting() == tasks.size() - readers);
+                                    && agents.reads.waitingReads() == readers - 1
+                                    && agents.manager.pushes().waiting() == tasks.size() - readers);
         } finally {
             gate.countDown();
         }
         for (Future<?> one : all) {
             one.get();
         }
-        crowd.database.setBefore(_ -> {});
+        agents.database.setBefore(_ -> {});
     }
 
     private static void await(CountDownLatch gate) {
@@ -179,29 +179,29 @@ final class StatementsPgTest {
 
     @Test
     void aPushToAThousandAgentsReadsAndWritesThemInGroups() throws Exception {
-        crowd.activate("r1", "");
-        List<Crowd.Member> members = new ArrayList<>();
+        agents.activate("r1", "");
+        List<FleetHarness.Member> members = new ArrayList<>();
         for (int i = 0; i < MANY; i++) {
             members.add(settled(i));
         }
-        crowd.activate("r2", "extensions: {pprof: {}}\n");
-        assertThat(crowd.assignment.reassignAll()).isEqualTo(MANY);
+        agents.activate("r2", "extensions: {pprof: {}}\n");
+        assertThat(agents.assignment.reassignAll()).isEqualTo(MANY);
         // As a rollout does it for all at once.
-        assertThat(crowd.database.update(OFFER_ALL, Jdbc.Binder.NONE)).isEqualTo(MANY);
-        crowd.database.takeStatements();
+        assertThat(agents.database.update(OFFER_ALL, Jdbc.Binder.NONE)).isEqualTo(MANY);
+        agents.database.takeStatements();
         together(
                 members.stream()
                         .<Runnable>map(member ->
-                                () -> crowd.manager.pushes().push(crowd.session(member.id)))
+                                () -> agents.manager.pushes().push(agents.session(member.id)))
                         .toList(),
-                Pushes.AT_ONCE);
+                PushSender.AT_ONCE);
         List<String> statements = taken();
         // One agent in the first read, then everybody who waited; after that it is a matter of
         // luck.
         assertThat(statements.stream().filter("SELECT agents"::equals))
-                .hasSizeLessThanOrEqualTo(MANY - (Pushes.AT_ONCE - 2));
+                .hasSizeLessThanOrEqualTo(MANY - (PushSender.AT_ONCE - 2));
         assertThat(statements.stream().filter("SELECT rendered_configs"::equals)).hasSize(1);
-        for (Crowd.Member member : members) {
+        for (FleetHarness.Member member : members) {
             assertThat(member.pushed)
                     .singleElement()
                     .satisfies(message -> assertThat(message.hasRemoteConfig()).isTrue());
@@ -210,10 +210,10 @@ final class StatementsPgTest {
 
     @Test
     void aCrowdThatRegistersIsServedInGroupsAndNobodyIsSentAway() throws Exception {
-        crowd.activate("r1", "");
-        List<Crowd.Member> members = new ArrayList<>();
+        agents.activate("r1", "");
+        List<FleetHarness.Member> members = new ArrayList<>();
         for (int i = 0; i < MANY; i++) {
-            members.add(crowd.member(i));
+            members.add(agents.member(i));
         }
         List<ServerToAgent> answers = Collections.synchronizedList(new ArrayList<>());
         together(
@@ -231,7 +231,7 @@ final class StatementsPgTest {
         // Alone they are twelve each; here it is a few hundred for all of them, as luck has it.
         assertThat(taken()).hasSizeLessThan(9 * MANY);
         for (AgentId id : members.stream().map(member -> member.id).toList()) {
-            assertThat(AgentEvents.latest(crowd.reads, id, MANY).reversed())
+            assertThat(AgentEvents.latest(agents.reads, id, MANY).reversed())
                     .extracting(AgentEvent::type)
                     .containsExactly("registered", "fleet_changed", "config_offered");
         }
@@ -239,15 +239,15 @@ final class StatementsPgTest {
 
     @Test
     void aFleetThatFallsSilentGoesOfflineInPieces() {
-        crowd.activate("r1", "");
+        agents.activate("r1", "");
         for (int i = 0; i < 260; i++) {
             settled(i);
         }
-        crowd.database.takeStatements();
+        agents.database.takeStatements();
         Instant later = Instant.parse("2100-01-01T00:00:00Z");
 
         List<AgentId> silent =
-                crowd.reads.markStaleOffline(
+                agents.reads.markStaleOffline(
                         later,
                         later,
                         id ->
@@ -268,19 +268,19 @@ final class StatementsPgTest {
                         "UPDATE agents",
                         "INSERT agent_events");
         assertThat(silent).hasSize(260);
-        assertThat(AgentEvents.latest(crowd.reads, silent.getLast(), 1))
+        assertThat(AgentEvents.latest(agents.reads, silent.getLast(), 1))
                 .extracting(AgentEvent::text)
                 .containsExactly("silent");
     }
 
     @Test
     void aReportThatCameBeforeItsStatusIsNotReadAgain() {
-        crowd.activate("r1", "");
-        Crowd.Member member = crowd.member(1);
+        agents.activate("r1", "");
+        FleetHarness.Member member = agents.member(1);
         AgentRemoteConfig offer = member.introduce().getRemoteConfig();
         member.applying(offer, offer);
         assertThat(proof(member)).isEmpty();
-        crowd.database.takeStatements();
+        agents.database.takeStatements();
 
         member.applied(offer);
 
@@ -290,22 +290,22 @@ final class StatementsPgTest {
 
     @Test
     void anEarlyComparisonDoesNotProveAnotherOffer() {
-        crowd.activate("r1", "");
-        Crowd.Member member = crowd.member(1);
+        agents.activate("r1", "");
+        FleetHarness.Member member = agents.member(1);
         AgentRemoteConfig first = member.introduce().getRemoteConfig();
         member.applying(first, first);
-        crowd.activate("r2", "extensions: {pprof: {}}\n");
-        assertThat(crowd.assignment.reassignAll()).isOne();
-        assertThat(crowd.database.update(OFFER_ALL, Jdbc.Binder.NONE)).isOne();
-        crowd.manager.pushes().push(crowd.session(member.id));
+        agents.activate("r2", "extensions: {pprof: {}}\n");
+        assertThat(agents.assignment.reassignAll()).isOne();
+        assertThat(agents.database.update(OFFER_ALL, Jdbc.Binder.NONE)).isOne();
+        agents.manager.pushes().push(agents.session(member.id));
 
         member.applied(member.pushed.getLast().getRemoteConfig());
 
         assertThat(proof(member)).contains(ConfigProof.Result.DIFFERS);
     }
 
-    private Optional<ConfigProof.Result> proof(Crowd.Member member) {
-        return crowd.reads
+    private Optional<ConfigProof.Result> proof(FleetHarness.Member member) {
+        return agents.reads
                 .find(member.id)
                 .orElseThrow()
                 .reported()
@@ -315,15 +315,15 @@ final class StatementsPgTest {
 
     @Test
     void whatAnOlderConnectionStoresLateIsOfferedOnTheNewer() throws Exception {
-        crowd.activate("r1", "");
-        Crowd.Member older = settled(1);
-        Crowd.Member newer = crowd.member(1);
-        AgentSession busy = crowd.session(older.id);
+        agents.activate("r1", "");
+        FleetHarness.Member older = settled(1);
+        FleetHarness.Member newer = agents.member(1);
+        AgentSession busy = agents.session(older.id);
         busy.turn.lock();
         try {
             assertThat(threads.submit(newer::introduce).get().hasRemoteConfig()).isFalse();
-            crowd.activate("r2", "extensions: {pprof: {}}\n");
-            assertThat(crowd.assignment.reassignAll()).isOne();
+            agents.activate("r2", "extensions: {pprof: {}}\n");
+            assertThat(agents.assignment.reassignAll()).isOne();
             assertThat(test.database().update(OFFER_ALL, Jdbc.Binder.NONE)).isOne();
         } finally {
             busy.turn.unlock();
@@ -337,15 +337,15 @@ final class StatementsPgTest {
 
     @Test
     void aConnectionThatWasOvertakenDoesNotTakeTheRow() throws Exception {
-        crowd.activate("r1", "");
-        Crowd.Member first = crowd.member(1);
+        agents.activate("r1", "");
+        FleetHarness.Member first = agents.member(1);
         AgentRemoteConfig offer = first.introduce().getRemoteConfig();
-        Crowd.Member third = crowd.member(1);
-        AgentSession busy = crowd.session(first.id);
+        FleetHarness.Member third = agents.member(1);
+        AgentSession busy = agents.session(first.id);
         Future<?> second;
         busy.turn.lock();
         try {
-            second = threads.submit(crowd.member(1)::introduce);
+            second = threads.submit(agents.member(1)::introduce);
             Await.until("the second waits for the first", LONG, busy.turn::hasQueuedThreads);
             third.introduce();
         } finally {
@@ -355,6 +355,6 @@ final class StatementsPgTest {
 
         third.applied(offer);
 
-        assertThat(crowd.reads.find(first.id).orElseThrow().reported().remoteConfig()).isPresent();
+        assertThat(agents.reads.find(first.id).orElseThrow().reported().remoteConfig()).isPresent();
     }
 }

@@ -65,14 +65,14 @@ public final class StoredPackages {
                                         "amd64"),
                                 file(version),
                                 "https://example.com/" + version,
-                                Fixture.NOW));
+                                DecisionFixtures.NOW));
         if (planned.state() instanceof Artifact.State.Pending) {
             assertThat(
                             artifacts.markVerified(
                                     planned,
                                     new Artifact.State.Ready(Sha256.hex(version), 3, true, "", ""),
                                     bundle(version),
-                                    Fixture.NOW))
+                                    DecisionFixtures.NOW))
                     .isTrue();
         }
         return planned.id();

@@ -40,25 +40,26 @@ class UpdaterLinkingPgTest {
     private static final long ACCEPTS_CONFIG = 0x3;
     private static final long UPDATER_CAPABILITIES = 0x2819;
 
-    private final Desk desk = new Desk(DATABASE, TestSettings.rebinding("r1", true));
+    private final SessionHarness harness =
+            new SessionHarness(DATABASE, TestSettings.rebinding("r1", true));
 
     /** A connection of an agent. */
     private final class Line {
         private final AgentId id;
         private final long capabilities;
-        private final Conversation conversation;
+        private final OpampConversation conversation;
         private long sequence;
 
         Line(AgentId id, long capabilities, UUID token) {
             this.id = id;
             this.capabilities = capabilities;
             this.conversation =
-                    desk.conversation(
+                    harness.conversation(
                             new AgentAuthentication.Accepted(
                                     "token:" + token, Optional.of(token), Map.of(), false),
                             "192.0.2.1",
-                            Transport.WEBSOCKET,
-                            new Desk.Sent());
+                            OpampTransport.WEBSOCKET,
+                            new SessionHarness.Sent());
         }
 
         private AgentToServer.Builder message() {
@@ -75,17 +76,17 @@ class UpdaterLinkingPgTest {
                 description.addNonIdentifyingAttributes(
                         attribute(Brand.COLLECTOR_UID_ATTRIBUTE, named));
             }
-            Desk.answer(conversation, message().setAgentDescription(description).build());
+            SessionHarness.answer(conversation, message().setAgentDescription(description).build());
         }
 
         void heartbeat() {
-            Desk.answer(conversation, message().build());
+            SessionHarness.answer(conversation, message().build());
         }
     }
 
     @AfterEach
     void close() {
-        desk.close();
+        harness.close();
     }
 
     @AfterAll
@@ -114,7 +115,7 @@ class UpdaterLinkingPgTest {
     }
 
     private AgentLinks links(AgentId id) {
-        return desk.agent(id).links();
+        return harness.agent(id).links();
     }
 
     private void assertLinked(AgentId updater) {
@@ -132,18 +133,18 @@ class UpdaterLinkingPgTest {
 
     /** Types of the events about links, the oldest first. */
     private List<String> told(AgentId id) {
-        return desk.eventTypes(id).stream().filter(type -> type.startsWith("updater_")).toList();
+        return harness.eventTypes(id).stream().filter(type -> type.startsWith("updater_")).toList();
     }
 
     @Test
     void anUpdaterThatComesSecondIsLinked() {
         collector("edge-1");
-        desk.bus.clear();
+        harness.bus.clear();
         updater(UPDATER, "edge-1", COLLECTOR.toString());
         assertLinked(UPDATER);
         assertThat(told(UPDATER)).containsExactly("updater_linked");
         assertThat(told(COLLECTOR)).containsExactly("updater_linked");
-        assertThat(desk.bus.published())
+        assertThat(harness.bus.published())
                 .contains(new BusEvent.AgentStateChanged(List.of(UPDATER, COLLECTOR)));
     }
 
@@ -180,7 +181,7 @@ class UpdaterLinkingPgTest {
         assertThat(told(UPDATER)).containsExactly("updater_link_refused");
         assertThat(told(COLLECTOR)).isEmpty();
         AgentEvent event =
-                AgentEvents.latest(desk.store, UPDATER, 100).stream()
+                AgentEvents.latest(harness.store, UPDATER, 100).stream()
                         .filter(each -> each.type().equals("updater_link_refused"))
                         .findFirst()
                         .orElseThrow();
@@ -256,7 +257,7 @@ class UpdaterLinkingPgTest {
     void aCollectorThatWasRemovedIsLinkedWhenItComesBack() {
         Line collector = collector("edge-1");
         updater(UPDATER, "edge-1", COLLECTOR.toString());
-        desk.forget(COLLECTOR);
+        harness.forget(COLLECTOR);
         assertThat(links(UPDATER)).isEqualTo(AgentLinks.NONE);
         collector.heartbeat();
         collector("edge-1");
@@ -267,7 +268,7 @@ class UpdaterLinkingPgTest {
     void anUpdaterThatWasRemovedIsLinkedWhenItComesBack() {
         collector("edge-1");
         updater(UPDATER, "edge-1", COLLECTOR.toString());
-        desk.forget(UPDATER);
+        harness.forget(UPDATER);
         assertThat(links(COLLECTOR)).isEqualTo(AgentLinks.NONE);
         updater(UPDATER, "edge-1", COLLECTOR.toString());
         assertLinked(UPDATER);
@@ -277,13 +278,13 @@ class UpdaterLinkingPgTest {
     void anAgentThatIsReEnrolledIsLinkedAgainOnceBothHaveTheNewCredential() {
         collector("edge-1");
         updater(UPDATER, "edge-1", COLLECTOR.toString());
-        desk.store.releaseCredential(COLLECTOR, Fixture.NOW);
+        harness.store.releaseCredential(COLLECTOR, DecisionFixtures.NOW);
         assertThat(links(COLLECTOR)).isEqualTo(AgentLinks.NONE);
 
         connect(COLLECTOR, ACCEPTS_CONFIG, OTHER_TOKEN).heartbeat();
         assertRefused(Mismatch.OTHER_CREDENTIAL);
 
-        desk.store.releaseCredential(UPDATER, Fixture.NOW);
+        harness.store.releaseCredential(UPDATER, DecisionFixtures.NOW);
         connect(UPDATER, UPDATER_CAPABILITIES, OTHER_TOKEN).heartbeat();
         assertLinked(UPDATER);
     }
@@ -292,9 +293,9 @@ class UpdaterLinkingPgTest {
     void anAgentThatMovesToAnotherTokenByItselfIsJudgedAnew() {
         collector("edge-1");
         updater(UPDATER, "edge-1", COLLECTOR.toString());
-        desk.endedTokens.add(FIRST_TOKEN);
+        harness.endedTokens.add(FIRST_TOKEN);
         connect(UPDATER, UPDATER_CAPABILITIES, OTHER_TOKEN).heartbeat();
-        assertThat(desk.agent(UPDATER).credential()).isEqualTo("token:" + OTHER_TOKEN);
+        assertThat(harness.agent(UPDATER).credential()).isEqualTo("token:" + OTHER_TOKEN);
         assertRefused(Mismatch.OTHER_CREDENTIAL);
         connect(COLLECTOR, ACCEPTS_CONFIG, OTHER_TOKEN).heartbeat();
         assertLinked(UPDATER);
@@ -304,7 +305,7 @@ class UpdaterLinkingPgTest {
     void ofTwoUpdatersTheOneThatIsOnlineIsInUse() {
         collector("edge-1");
         updater(UPDATER, "edge-1", COLLECTOR.toString());
-        desk.clock.advance(Duration.ofSeconds(1));
+        harness.clock.advance(Duration.ofSeconds(1));
         Line second = updater(SECOND, "edge-1", COLLECTOR.toString());
         assertThat(links(UPDATER).collector()).contains(COLLECTOR);
         assertThat(links(SECOND).collector()).contains(COLLECTOR);
@@ -318,21 +319,21 @@ class UpdaterLinkingPgTest {
         Line collector = collector("edge-1");
         Line linked = updater(UPDATER, "edge-1", COLLECTOR.toString());
         Line refused = updater(SECOND, "edge-2", COLLECTOR.toString());
-        desk.database.takeStatements();
+        harness.database.takeStatements();
         collector.heartbeat();
         linked.heartbeat();
         refused.heartbeat();
-        assertThat(desk.database.takeStatements()).isEmpty();
+        assertThat(harness.database.takeStatements()).isEmpty();
     }
 
     @Test
     void aLinkThatCouldNotBeStoredIsTriedAgain() {
         collector("edge-1");
         Line updater = updater(UPDATER, "edge-1", "");
-        desk.database.setFailing(sql -> sql.contains("SET linked_collector"));
+        harness.database.setFailing(sql -> sql.contains("SET linked_collector"));
         updater.describe(Brand.UPDATER_SERVICE_NAME, "edge-1", COLLECTOR.toString());
         assertThat(links(UPDATER)).isEqualTo(AgentLinks.NONE);
-        desk.database.setFailing(_ -> false);
+        harness.database.setFailing(_ -> false);
         updater.heartbeat();
         assertLinked(UPDATER);
         assertThat(told(UPDATER)).containsExactly("updater_linked");
@@ -347,7 +348,7 @@ class UpdaterLinkingPgTest {
                 once(
                         sql -> stored.get() && sql.contains("INSERT INTO agent_events"),
                         () -> elsewhere(() -> collector.describe("otelcol", "edge-1", "")));
-        desk.database.setBefore(sql -> {
+        harness.database.setBefore(sql -> {
             register.accept(sql);
             stored.compareAndSet(false, sql.contains("INSERT INTO agents"));
         });
@@ -359,7 +360,7 @@ class UpdaterLinkingPgTest {
     @Test
     void aCollectorThatChangesBeforeTheLinkIsStoredIsReadAgain() {
         Line collector = collector("edge-1");
-        desk.database.setBefore(
+        harness.database.setBefore(
                 once(
                         sql -> sql.contains("SET linked_collector"),
                         () -> collector.describe("otelcol", "edge-2", "")));

@@ -124,7 +124,7 @@ class WaitingLineServerTest {
 
     /** The first message of each agent keeps its place while its fleet is evaluated. */
     private void takeAllPlaces() {
-        for (int number = 0; number < Backlog.MAX_CONCURRENT; number++) {
+        for (int number = 0; number < Backpressure.MAX_CONCURRENT; number++) {
             TestReplica.Socket socket = replica.connect(CROWD);
             socket.send(described(new AgentId(new UUID(7, number))));
             crowd.add(socket);
@@ -132,7 +132,7 @@ class WaitingLineServerTest {
         Await.until(
                 "all are at work",
                 TestReplica.LIMIT,
-                () -> atWork.size() == Backlog.MAX_CONCURRENT);
+                () -> atWork.size() == Backpressure.MAX_CONCURRENT);
     }
 
     private void awaitLine() {

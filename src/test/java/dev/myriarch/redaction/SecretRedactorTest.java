@@ -223,7 +223,7 @@ class SecretRedactorTest {
         byte[] otherKey = new byte[32];
         otherKey[0] = 1;
         assertThat(
-                        new SecretRedactor(otherKey, DescribedPlace.UNKNOWN)
+                        new SecretRedactor(otherKey, DescribedLocation.UNKNOWN)
                                 .redactConfig("a_token: same\n"))
                 .isNotEqualTo(REDACTOR.redactConfig("a_token: same\n"));
     }
@@ -302,6 +302,6 @@ class SecretRedactorTest {
     @Test
     void aShortKeyIsRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new SecretRedactor(new byte[15], DescribedPlace.UNKNOWN));
+                .isThrownBy(() -> new SecretRedactor(new byte[15], DescribedLocation.UNKNOWN));
     }
 }

@@ -16,8 +16,8 @@ class HousekeepingTest {
     @Test
     void whatFailsDoesNotKeepTheRestFromBeingRemoved() {
         Duration day = Duration.ofDays(1);
-        List<Kept> asked = new ArrayList<>();
-        List<Kept> failed = new ArrayList<>();
+        List<RetainedData> asked = new ArrayList<>();
+        List<RetainedData> failed = new ArrayList<>();
         Housekeeping housekeeping =
                 new Housekeeping(
                         new RetentionPeriods(day, day, day, day, day, day),
@@ -27,42 +27,43 @@ class HousekeepingTest {
                         Housekeeping.Bounds.DEFAULT,
                         new Housekeeping.Observer() {
                             @Override
-                            public void removed(Kept kept, int rows) {
+                            public void removed(RetainedData data, int rows) {
                                 throw new AssertionError("nothing can be removed");
                             }
 
                             @Override
-                            public void failed(Kept kept) {
-                                failed.add(kept);
+                            public void failed(RetainedData data) {
+                                failed.add(data);
                             }
                         });
 
         assertThatThrownBy(housekeeping::run)
                 .hasMessage("agent_events")
-                .satisfies(e -> assertThat(e.getSuppressed()).hasSize(Kept.values().length - 1));
-        assertThat(asked).containsExactly(Kept.values());
-        assertThat(failed).containsExactly(Kept.values());
+                .satisfies(e ->
+                        assertThat(e.getSuppressed()).hasSize(RetainedData.values().length - 1));
+        assertThat(asked).containsExactly(RetainedData.values());
+        assertThat(failed).containsExactly(RetainedData.values());
     }
 
-    private record FailingStore(List<Kept> asked) implements RetentionStore {
+    private record FailingStore(List<RetainedData> asked) implements RetentionStore {
         @Override
-        public int delete(Kept kept, Instant before, int limit) {
-            throw fail(kept);
+        public int delete(RetainedData data, Instant before, int limit) {
+            throw fail(data);
         }
 
         @Override
         public List<AgentId> deleteOfflineAgents(Instant before, int limit) {
-            throw fail(Kept.OFFLINE_AGENTS);
+            throw fail(RetainedData.OFFLINE_AGENTS);
         }
 
         @Override
-        public int noteUse(Kept kept, Instant notedBefore, Instant now, int limit) {
-            throw fail(kept);
+        public int noteUse(RetainedData data, Instant notedBefore, Instant now, int limit) {
+            throw fail(data);
         }
 
-        private IllegalStateException fail(Kept kept) {
-            asked.add(kept);
-            return new IllegalStateException(kept.text());
+        private IllegalStateException fail(RetainedData data) {
+            asked.add(data);
+            return new IllegalStateException(data.text());
         }
     }
 }

@@ -6,10 +6,10 @@ import dev.myriarch.agent.Assignment;
 import dev.myriarch.agent.Description;
 import dev.myriarch.agent.Reported;
 import dev.myriarch.agent.pg.AgentStorePg;
+import dev.myriarch.assignment.AssignmentDryRun;
 import dev.myriarch.assignment.AssignmentService;
 import dev.myriarch.assignment.BaselineKeeper;
 import dev.myriarch.assignment.Baselines;
-import dev.myriarch.assignment.Rehearsal;
 import dev.myriarch.assignment.StoppedChanges;
 import dev.myriarch.assignment.pg.AssignmentStorePg;
 import dev.myriarch.assignment.pg.BaselineStorePg;
@@ -121,7 +121,7 @@ public final class FleetInDatabase implements AutoCloseable {
                 new Calls());
     }
 
-    private final class Calls implements Outside {
+    private final class Calls implements EffectDispatcher {
         /** A test that plays the executor calls {@link RolloutRunner#due} when it chooses. */
         @Override
         public void start(Effect.StartUpdates start) {
@@ -161,7 +161,7 @@ public final class FleetInDatabase implements AutoCloseable {
         AssignmentStorePg assignments = new AssignmentStorePg(database());
         return new Previewer(
                 snapshot::current,
-                new Rehearsal(agents, assignments, baselines, targets::version),
+                new AssignmentDryRun(agents, assignments, baselines, targets::version),
                 new Previewer.Rollouts(
                         new RolloutViewsPg(database()),
                         rollouts(),

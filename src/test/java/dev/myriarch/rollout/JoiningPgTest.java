@@ -15,7 +15,7 @@ import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentKind;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.preview.Preview;
-import dev.myriarch.retention.Kept;
+import dev.myriarch.retention.RetainedData;
 import dev.myriarch.retention.pg.RetentionStorePg;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.DirectBus;
@@ -75,8 +75,9 @@ class JoiningPgTest {
         IntStream.range(0, 3).forEach(this::delete);
         commit("r4", repository("f", "bad"));
         fleet.clock().advance(Duration.ofDays(400));
-        for (Kept kept : List.of(Kept.FINISHED_ROLLOUTS, Kept.RENDERED_CONFIGS)) {
-            new RetentionStorePg(fleet.database()).delete(kept, fleet.clock().instant(), 100);
+        for (RetainedData data :
+                List.of(RetainedData.FINISHED_ROLLOUTS, RetainedData.RENDERED_CONFIGS)) {
+            new RetentionStorePg(fleet.database()).delete(data, fleet.clock().instant(), 100);
         }
         run();
 
@@ -477,7 +478,8 @@ class JoiningPgTest {
     private void act(OperatorAction action) {
         var request =
                 new EngineEvent.Requested(action, new Person("user:1", Optional.empty()), "test");
-        assertThat(fleet.replica().act(fleet.rollout().id(), request, Seen.NONE)).isNotNull();
+        assertThat(fleet.replica().act(fleet.rollout().id(), request, ActionPrecondition.NONE))
+                .isNotNull();
     }
 
     private RolloutStatus status() {

@@ -48,7 +48,7 @@ final class LargeRolloutPgTest {
         assertThat(watched.takeStatements())
                 .hasSizeLessThan(100)
                 .filteredOn(sql -> sql.startsWith("UPDATE agents"))
-                .hasSize(Math.ceilDiv(AT_ONCE, Ticks.PART));
+                .hasSize(Math.ceilDiv(AT_ONCE, RolloutReconciler.PART));
         runner.tick();
 
         assertThat(own.rowsRead(runner::tick)).as("nothing has changed").isLessThan(20);
@@ -73,7 +73,10 @@ final class LargeRolloutPgTest {
                 .hasSizeBetween(1, 500);
 
         RolloutTarget last =
-                fleet.rollouts().targets(id).stream().filter(Starts::isWaiting).toList().getLast();
+                fleet.rollouts().targets(id).stream()
+                        .filter(TargetStarter::isWaiting)
+                        .toList()
+                        .getLast();
         EngineEvent batch =
                 new EngineEvent.ExecutorNeeded(0, List.of(ExecutorSteps.next(last, false)));
         assertThat(
@@ -112,7 +115,7 @@ final class LargeRolloutPgTest {
                                         action,
                                         new Person("user:ada", Optional.empty()),
                                         "because"),
-                                new Seen(Optional.empty(), Optional.empty()));
+                                new ActionPrecondition(Optional.empty(), Optional.empty()));
     }
 
     private int count(TargetStatus status) {

@@ -107,36 +107,37 @@ class RolloutPlannerTest {
         "succeeded, completed, '', ROLL_OUT",
     })
     void theLatestTargetDecidesWhetherAConfigurationIsRolledOutAgain(
-            String target, String rollout, String reason, Relevance expected) {
+            String target, String rollout, String reason, RolloutNeed expected) {
         Candidate candidate = after(agent(0), target, rollout, reason);
-        assertThat(Relevance.of(RolloutKind.CONFIG, candidate, "0b", Optional.empty()))
+        assertThat(RolloutNeed.of(RolloutKind.CONFIG, candidate, "0b", Optional.empty()))
                 .isEqualTo(expected);
-        assertThat(Relevance.of(RolloutKind.CONFIG, candidate, "0c", Optional.empty()))
+        assertThat(RolloutNeed.of(RolloutKind.CONFIG, candidate, "0c", Optional.empty()))
                 .as("something new is always rolled out")
-                .isEqualTo(Relevance.ROLL_OUT);
+                .isEqualTo(RolloutNeed.ROLL_OUT);
     }
 
     @ParameterizedTest
     @CsvSource({"skipped, ROLL_OUT", "pending, ROLL_OUT", "verifying, ROLL_OUT", "failed, NONE"})
-    void whoWasInARolloutThatThisPlanReplacesJoinsTheNext(String target, Relevance expected) {
+    void whoWasInARolloutThatThisPlanReplacesJoinsTheNext(String target, RolloutNeed expected) {
         Candidate candidate = after(agent(0), target, "running", "");
         Optional<RolloutId> replaced = candidate.latest().map(LatestTarget::rollout);
-        assertThat(Relevance.of(RolloutKind.CONFIG, candidate, "0b", replaced)).isEqualTo(expected);
-        assertThat(Relevance.of(RolloutKind.CONFIG, candidate, "0b", Optional.empty()))
-                .isEqualTo(Relevance.NONE);
+        assertThat(RolloutNeed.of(RolloutKind.CONFIG, candidate, "0b", replaced))
+                .isEqualTo(expected);
+        assertThat(RolloutNeed.of(RolloutKind.CONFIG, candidate, "0b", Optional.empty()))
+                .isEqualTo(RolloutNeed.NONE);
     }
 
     @Test
     void aVersionThatWasMissedIsRolledOutAgainOnceTheAgentIsBack() {
         TestAgent away = agent(0).offline(DisconnectCause.AGENT, NOW.minusSeconds(900));
         TestAgent back = agent(0).online(NOW.minusSeconds(1));
-        assertThat(version(away, "offline")).isEqualTo(Relevance.NONE);
-        assertThat(version(back, "offline")).isEqualTo(Relevance.ROLL_OUT);
-        assertThat(version(agent(0), "nothing_before")).isEqualTo(Relevance.ROLL_OUT);
+        assertThat(version(away, "offline")).isEqualTo(RolloutNeed.NONE);
+        assertThat(version(back, "offline")).isEqualTo(RolloutNeed.ROLL_OUT);
+        assertThat(version(agent(0), "nothing_before")).isEqualTo(RolloutNeed.ROLL_OUT);
     }
 
-    private static Relevance version(TestAgent agent, String reason) {
-        return Relevance.of(
+    private static RolloutNeed version(TestAgent agent, String reason) {
+        return RolloutNeed.of(
                 RolloutKind.VERSION,
                 after(agent, "skipped", "completed", reason),
                 "0b",

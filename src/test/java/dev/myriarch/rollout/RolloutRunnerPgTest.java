@@ -129,7 +129,9 @@ final class RolloutRunnerPgTest {
         fleet.activate("r2", AFTER);
         fleet.run();
 
-        Seen another = new Seen(Optional.of(RolloutStatus.WAITING_APPROVAL), Optional.empty());
+        ActionPrecondition another =
+                new ActionPrecondition(
+                        Optional.of(RolloutStatus.WAITING_APPROVAL), Optional.empty());
         assertThatThrownBy(() -> act(OperatorAction.PAUSE, another))
                 .isInstanceOfSatisfying(
                         MyriarchException.class,
@@ -168,15 +170,15 @@ final class RolloutRunnerPgTest {
     }
 
     private Rollout act(OperatorAction action) {
-        return act(action, Seen.NONE);
+        return act(action, ActionPrecondition.NONE);
     }
 
-    private Rollout act(OperatorAction action, Seen seen) {
+    private Rollout act(OperatorAction action, ActionPrecondition precondition) {
         return runner.act(
                 fleet.rollout().id(),
                 new EngineEvent.Requested(
                         action, new Person("user:1", Optional.empty()), "because"),
-                seen);
+                precondition);
     }
 
     private ConfigHash desired(int number) {

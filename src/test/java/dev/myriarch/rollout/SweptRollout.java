@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A rollout in memory, as a {@link Sweep} reads it. It proves nothing about SQL.
+ * A rollout in memory, as a {@link PagedTargetScan} reads it. It proves nothing about SQL.
  *
  * @param whole the rollout with all its targets
  */
 public record SweptRollout(Supplier<RolloutView> whole, Consumer<Decision> writer)
-        implements Sweep.Store {
+        implements PagedTargetScan.Store {
     @Override
     public RolloutView view(List<AgentId> targets) {
         RolloutView view = whole.get();
@@ -31,7 +31,7 @@ public record SweptRollout(Supplier<RolloutView> whole, Consumer<Decision> write
 
     @Override
     public SequencedMap<AgentId, TargetStatus> outsideQueue(Rollout rollout) {
-        return needed(rollout, each -> !Starts.isWaiting(each) || each.hasSlot());
+        return needed(rollout, each -> !TargetStarter.isWaiting(each) || each.hasSlot());
     }
 
     private SequencedMap<AgentId, TargetStatus> needed(

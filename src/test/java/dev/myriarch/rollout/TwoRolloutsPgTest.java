@@ -56,7 +56,7 @@ final class TwoRolloutsPgTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, Ticks.PART + 1})
+    @ValueSource(ints = {3, RolloutReconciler.PART + 1})
     void aConfigurationWaitsFromTheCallOfTheExecutorToTheEndOfTheUpdate(int agents) {
         List<Effect.Update> updates = updateTwoFirst(agents, "webhook");
         assertThat(config().counts().inProgress()).isEqualTo(agents - 2);
@@ -82,7 +82,7 @@ final class TwoRolloutsPgTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, Ticks.PART + 1})
+    @ValueSource(ints = {3, RolloutReconciler.PART + 1})
     void aConfigurationWaitsForACallThatGoesOnWhileItsRolloutIsPaused(int agents) {
         List<Effect.Update> updates = updateTwoFirst(agents, "webhook");
         pauseVersion();
@@ -133,7 +133,7 @@ final class TwoRolloutsPgTest {
 
     @Test
     void noLatestEndIsPromisedWhileAgentsMayHaveToGiveWay() {
-        Estimates estimates = new Estimates(views, fleet.rollouts());
+        EstimateCache estimates = new EstimateCache(views, fleet.rollouts());
         planVersion(3, "webhook");
         runner.tick();
         assertThat(estimate(estimates, version).latestEnd()).isPresent();
@@ -194,7 +194,7 @@ final class TwoRolloutsPgTest {
         return blocker != null && blocker.getClass().getEnclosingClass() == ReentrantLock.class;
     }
 
-    private Estimate estimate(Estimates estimates, RolloutId id) {
+    private Estimate estimate(EstimateCache estimates, RolloutId id) {
         return estimates.of(shown(id), fleet.clock().instant()).orElseThrow();
     }
 
@@ -271,7 +271,7 @@ final class TwoRolloutsPgTest {
                         version,
                         new EngineEvent.Requested(
                                 OperatorAction.PAUSE, new Person("user:ada", Optional.empty()), ""),
-                        Seen.NONE);
+                        ActionPrecondition.NONE);
     }
 
     private void report(String columns) {

@@ -185,7 +185,8 @@ final class WholeFleetPgTest {
         });
 
         Rollout after =
-                fleet.replica(watched).act(id, request(OperatorAction.RETRY_FAILED), Seen.NONE);
+                fleet.replica(watched)
+                        .act(id, request(OperatorAction.RETRY_FAILED), ActionPrecondition.NONE);
 
         assertThat(loads.take()).containsExactly(500, 500, 500, 500, 101);
         assertThat(watched.takeStatements())
@@ -208,7 +209,8 @@ final class WholeFleetPgTest {
         });
         RolloutRunner slow = fleet.replica(watched);
 
-        assertThatThrownBy(() -> slow.act(id, request(OperatorAction.RETRY_FAILED), Seen.NONE))
+        assertThatThrownBy(() ->
+                        slow.act(id, request(OperatorAction.RETRY_FAILED), ActionPrecondition.NONE))
                 .hasMessageContaining("while it was being evaluated");
 
         assertThat(fleet.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
@@ -227,7 +229,7 @@ final class WholeFleetPgTest {
         act(id, OperatorAction.ROLLBACK);
 
         assertThat(loads.take()).containsExactly(3);
-        assertThat(fleet.rollouts().targets(id)).noneMatch(ReturnRules::isLost);
+        assertThat(fleet.rollouts().targets(id)).noneMatch(RollbackRules::isLost);
     }
 
     private RolloutId allFailed(int agents) {
@@ -286,7 +288,7 @@ final class WholeFleetPgTest {
     }
 
     private void act(RolloutId id, OperatorAction action) {
-        Rollout _ = runner.act(id, request(action), Seen.NONE);
+        Rollout _ = runner.act(id, request(action), ActionPrecondition.NONE);
     }
 
     private void execute(String sql) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.json.JsonObject;
-import dev.myriarch.sigstore.Verdict.Refused;
-import dev.myriarch.sigstore.Verdict.Verified;
+import dev.myriarch.sigstore.BundleVerdict.Refused;
+import dev.myriarch.sigstore.BundleVerdict.Verified;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ final class BundleVerifierTest {
         for (JsonObject single : list.objects("cases")) {
             String name = single.text("name");
             expected.put(name, single.flag("accept"));
-            Verdict verdict =
+            BundleVerdict verdict =
                     verifier.verify(
                             sha256,
                             read("cases/" + name + ".sigstore.json"),
@@ -132,7 +132,7 @@ final class BundleVerifierTest {
                 .hasMessageContaining("pattern of the signer");
     }
 
-    private static String reason(Verdict verdict) {
+    private static String reason(BundleVerdict verdict) {
         return verdict instanceof Refused(String reason) ? reason : "verified";
     }
 

@@ -3,7 +3,7 @@ package dev.myriarch.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.base.Ending;
+import dev.myriarch.base.GracefulShutdown;
 import dev.myriarch.testing.LogCapture;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,7 +36,8 @@ class BadInputTest {
     void aWrongOptionIsToldInOneLine(String command, String expected) {
         StringWriter errors = new StringWriter();
         CommandLine line =
-                MyriarchSim.commandLine(new Ending(Duration.ZERO)).setErr(new PrintWriter(errors));
+                MyriarchSim.commandLine(new GracefulShutdown(Duration.ZERO))
+                        .setErr(new PrintWriter(errors));
 
         assertThat(line.execute(command.split(" "))).isEqualTo(1);
 
@@ -61,7 +62,7 @@ class BadInputTest {
     void aWebPageInPlaceOfOpampEndsTheRunWithThePath() {
         List<String> hopeless = new ArrayList<>();
 
-        new Notices(InstantSource.system(), hopeless::add).refused(200);
+        new ConnectionEventLog(InstantSource.system(), hopeless::add).refused(200);
 
         assertThat(hopeless).singleElement().asString().contains("web page", "/v1/opamp");
     }
@@ -69,7 +70,7 @@ class BadInputTest {
     @Test
     void whatHappensToEveryAgentIsToldOnce() {
         try (LogCapture log = LogCapture.of("dev.myriarch.sim")) {
-            Notices notices = new Notices(InstantSource.system(), _ -> {});
+            ConnectionEventLog notices = new ConnectionEventLog(InstantSource.system(), _ -> {});
             notices.answered();
             for (int agent = 0; agent < 30_000; agent++) {
                 notices.refused(401);
@@ -80,7 +81,7 @@ class BadInputTest {
             assertThat(log.lines())
                     .isEqualTo(
                             List.of(
-                                    "WARNING " + Notices.refusal(401),
+                                    "WARNING " + ConnectionEventLog.refusal(401),
                                     "WARNING the server is not responding; agents will keep retrying: connection refused",
                                     "INFO the server is responding again"));
         }

@@ -38,11 +38,12 @@ class HttpDialerTest {
             server.start();
             URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
             HttpDialer dialer = new HttpDialer(url, Map.of(), SSLContext.getDefault());
-            Wire wire = ((Wire.Attempt.Opened) dialer.dial(new Deaf())).wire();
-            wire.send(bytes("status"));
+            SimConnection connection =
+                    ((SimConnection.Attempt.Opened) dialer.dial(new Deaf())).connection();
+            connection.send(bytes("status"));
             assertThat(asked.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            wire.send(bytes("good-bye"));
-            wire.close();
+            connection.send(bytes("good-bye"));
+            connection.close();
             Thread closing = Thread.ofPlatform().start(() -> dialer.close(PATIENCE));
             Await.until(
                     "the dialer waits for the response, or has closed without it",
@@ -74,7 +75,7 @@ class HttpDialerTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static final class Deaf implements Wire.Listener {
+    private static final class Deaf implements SimConnection.Listener {
         @Override
         public void received(byte[] message, int offset) {}
 
@@ -87,6 +88,6 @@ class HttpDialerTest {
         public void lost(String reason) {}
 
         @Override
-        public void futile(Wire.Attempt.Futile outcome) {}
+        public void futile(SimConnection.Attempt.Futile outcome) {}
     }
 }

@@ -3,7 +3,7 @@ package dev.myriarch.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.sim.agent.Dice;
+import dev.myriarch.sim.agent.SeededRandom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +57,6 @@ class ScenarioTest {
 
     private static boolean meetsSomebody(Scenario.Action action, Population fleet) {
         Selection hosts = action.whom().orElse(Selection.ALL);
-        return fleet.hosts().stream().anyMatch(host -> hosts.matches(host, new Dice(1)));
+        return fleet.hosts().stream().anyMatch(host -> hosts.matches(host, new SeededRandom(1)));
     }
 }

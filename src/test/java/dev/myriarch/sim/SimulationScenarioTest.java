@@ -106,7 +106,7 @@ class SimulationScenarioTest {
     private static List<String> mistakes(
             Path scenario, DevServer server, Simulation simulation, String apiToken)
             throws Exception {
-        return new Story(
+        return new ScenarioRunner(
                         Scenario.read(scenario),
                         simulation,
                         target(server, "ws", server.enrollmentToken()),

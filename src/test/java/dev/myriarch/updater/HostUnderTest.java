@@ -75,7 +75,8 @@ final class HostUnderTest {
                                         supervisor,
                                         setup.peers().resolve(Supervisor.COLLECTOR)));
         List<String> command = new ArrayList<>(prefix);
-        command.addAll(Platform.ownCommand(List.of("container", "--config", settings.toString())));
+        command.addAll(
+                UpdaterRuntime.ownCommand(List.of("container", "--config", settings.toString())));
         Map<String, String> environment = new HashMap<>(Supervisor.prepare(agent));
         // As in an image, which has no locale.
         environment.put("LC_ALL", "C");

@@ -5,8 +5,8 @@ import dev.myriarch.testing.DevServer;
 import dev.myriarch.updater.agent.HostFacts;
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.Installer;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.install.Outcome;
-import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.install.Progress;
 import dev.myriarch.updater.settings.UpdaterSettings;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class LyingRelay implements Installer {
 
     /** What gives hosts as many bytes as the package has; started in their network. */
     static List<String> command(String address, int port, int bytes) {
-        List<String> command = new ArrayList<>(Platform.ownCommand(List.of()));
+        List<String> command = new ArrayList<>(UpdaterRuntime.ownCommand(List.of()));
         command.set(command.indexOf(MyriarchUpdater.class.getName()), LyingRelay.class.getName());
         command.addAll(List.of(address, Integer.toString(port), Integer.toString(bytes)));
         return command;
@@ -92,7 +92,7 @@ final class LyingRelay implements Installer {
     public void recover(Consumer<Progress> heard) {}
 
     @Override
-    public void install(PackageOffer offer, Consumer<Progress> heard) {
+    public void install(OfferedPackage offer, Consumer<Progress> heard) {
         Instant now = Instant.now();
         Progress done = Progress.begin(offer.version(), "", now).end(new Outcome.Succeeded(), now);
         state = new InstalledState(offer.version(), offer.sha256(), Optional.of(done));

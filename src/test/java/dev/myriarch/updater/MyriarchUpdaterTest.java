@@ -3,9 +3,9 @@ package dev.myriarch.updater;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.base.Ending;
+import dev.myriarch.base.GracefulShutdown;
 import dev.myriarch.config.ConfigException;
-import dev.myriarch.files.FolderLock;
+import dev.myriarch.files.DirectoryLock;
 import dev.myriarch.testing.SigningAuthority;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,7 +29,7 @@ class MyriarchUpdaterTest {
     @TempDir private Path folder;
 
     private int run(String... arguments) {
-        CommandLine line = MyriarchUpdater.commandLine(new Ending(Duration.ZERO));
+        CommandLine line = MyriarchUpdater.commandLine(new GracefulShutdown(Duration.ZERO));
         line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         return line.execute(arguments);
     }
@@ -102,16 +102,16 @@ class MyriarchUpdaterTest {
     void aSecondUpdaterDoesNotStart() throws IOException {
         Path settings = Path.of(settings(""));
         Path collectors = Files.createDirectory(folder.resolve("bin"));
-        try (FolderLock _ = FolderLock.tryLock(collectors).orElseThrow()) {
+        try (DirectoryLock _ = DirectoryLock.tryLock(collectors).orElseThrow()) {
             assertThat(Files.getPosixFilePermissions(collectors.resolve("lock")))
                     .as("another user could lock the updater out")
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-            assertThatThrownBy(() -> RunCommand.run(settings, Runnable::run))
+            assertThatThrownBy(() -> UpdaterRunCommand.run(settings, Runnable::run))
                     .isInstanceOf(ConfigException.class)
                     .hasMessageContaining("another updater is using " + collectors);
         }
         // Ends at once, because it is told to.
-        RunCommand.run(settings, Runnable::run);
+        UpdaterRunCommand.run(settings, Runnable::run);
     }
 
     @Test

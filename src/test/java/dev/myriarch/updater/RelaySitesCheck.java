@@ -340,7 +340,8 @@ final class RelaySitesCheck {
         return ProcessUnderTest.start(
                 command(
                         site,
-                        Platform.ownCommand(List.of("relay", "--config", settings.toString()))),
+                        UpdaterRuntime.ownCommand(
+                                List.of("relay", "--config", settings.toString()))),
                 folder,
                 Map.of());
     }

@@ -2,7 +2,7 @@ package dev.myriarch.updater;
 
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.Installer;
-import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.install.Progress;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 
 /** Stands for a host on which nothing may be changed; keeps what it is asked for. */
 final class RestingInstaller implements Installer {
-    final List<PackageOffer> offers = new CopyOnWriteArrayList<>();
+    final List<OfferedPackage> offers = new CopyOnWriteArrayList<>();
 
     @Override
     public void recover(Consumer<Progress> heard) {}
 
     @Override
-    public void install(PackageOffer offer, Consumer<Progress> heard) {
+    public void install(OfferedPackage offer, Consumer<Progress> heard) {
         offers.add(offer);
     }
 

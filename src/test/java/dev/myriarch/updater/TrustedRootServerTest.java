@@ -3,19 +3,19 @@ package dev.myriarch.updater;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.base.Ending;
+import dev.myriarch.base.GracefulShutdown;
 import dev.myriarch.base.Sha256;
 import dev.myriarch.outbound.Outbound;
+import dev.myriarch.sigstore.BundleVerdict;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
-import dev.myriarch.sigstore.FollowedRoot;
+import dev.myriarch.sigstore.RefreshingTrustedRoot;
 import dev.myriarch.sigstore.TrustedRoot;
 import dev.myriarch.sigstore.TufRepository;
-import dev.myriarch.sigstore.Verdict;
 import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.SigningAuthority;
-import dev.myriarch.testing.TufStories;
+import dev.myriarch.testing.TufRepositories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -49,7 +49,7 @@ class TrustedRootServerTest {
 
     @BeforeAll
     static void makeRepositories() {
-        TufStories.write(stories, OLD, NEW);
+        TufRepositories.write(stories, OLD, NEW);
     }
 
     @AfterEach
@@ -203,20 +203,20 @@ class TrustedRootServerTest {
                         "--tuf-url=" + mirror.url(),
                         "--tuf-root=" + stories.resolve(story, "root.json"),
                         "--tuf-cache=" + folder.resolve("tuf"));
-        return MyriarchUpdater.commandLine(new Ending(Duration.ZERO))
+        return MyriarchUpdater.commandLine(new GracefulShutdown(Duration.ZERO))
                 .setOut(new PrintWriter(said, true))
                 .setErr(new PrintWriter(said, true))
                 .execute(Stream.concat(Stream.of(command), repository).toArray(String[]::new));
     }
 
     private TrustedRoot follow(String story) {
-        return new FollowedRoot(
+        return new RefreshingTrustedRoot(
                 new TufRepository(
                         URI.create(mirror.url()),
                         Optional.of(stories.resolve(story, "root.json")),
                         Outbound.ofHost(Optional.empty(), Optional.empty()).http(),
                         folder.resolve("tuf")),
-                FollowedRoot.Fallback.BUILT_IN_UNTIL_FIRST_RESPONSE,
+                RefreshingTrustedRoot.Fallback.BUILT_IN_UNTIL_FIRST_RESPONSE,
                 clock);
     }
 
@@ -229,11 +229,11 @@ class TrustedRootServerTest {
                                         Sha256.digest(CONTENT),
                                         each.sign(CONTENT, "0.162.0"),
                                         anybody)
-                                instanceof Verdict.Verified)
+                                instanceof BundleVerdict.Verified)
                 .toList();
     }
 
     private void serve(String story, String moment) throws IOException {
-        TufStories.serve(stories.resolve(story, moment), mirror);
+        TufRepositories.serve(stories.resolve(story, moment), mirror);
     }
 }

@@ -2,8 +2,8 @@ package dev.myriarch.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.FragmentedInput;
 import dev.myriarch.testing.FuzzCorpus;
-import dev.myriarch.testing.Pieces;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -38,13 +38,14 @@ public class CompressedMessageFuzzTest {
         byte[] message = Arrays.copyOf(input, Math.min(input.length, MAX_MESSAGE));
         MessageDeflater.compress(message)
                 .ifPresent(compressed ->
-                        assertThat(read(Pieces.whole(oneFrame(compressed))))
+                        assertThat(read(FragmentedInput.whole(oneFrame(compressed))))
                                 .isEqualTo(new Outcome(true, HexFormat.of().formatHex(message))));
     }
 
     private static boolean accepts(byte[] payload) {
-        Outcome outcome = Pieces.inEveryCut(oneFrame(payload), CompressedMessageFuzzTest::read);
-        assertThat(read(Pieces.whole(twoFrames(payload)))).isEqualTo(outcome);
+        Outcome outcome =
+                FragmentedInput.inEveryCut(oneFrame(payload), CompressedMessageFuzzTest::read);
+        assertThat(read(FragmentedInput.whole(twoFrames(payload)))).isEqualTo(outcome);
         if (outcome.accepted()) {
             inflated(payload).ifPresent(text -> assertThat(outcome.text()).isEqualTo(text));
         }
@@ -63,7 +64,7 @@ public class CompressedMessageFuzzTest {
                 .toBytes();
     }
 
-    private static Outcome read(Pieces pieces) {
+    private static Outcome read(FragmentedInput pieces) {
         FrameInput input = new FrameInput(pieces::read, () -> {});
         try (MessageReader reader =
                 new MessageReader(input, Side.CLIENT, OPTIONS, System::nanoTime)) {

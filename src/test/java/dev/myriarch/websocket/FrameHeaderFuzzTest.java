@@ -2,8 +2,8 @@ package dev.myriarch.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.FragmentedInput;
 import dev.myriarch.testing.FuzzCorpus;
-import dev.myriarch.testing.Pieces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ public class FrameHeaderFuzzTest {
     }
 
     private static boolean accepts(byte[] input) {
-        Outcome outcome = Pieces.inEveryCut(input, FrameHeaderFuzzTest::read);
+        Outcome outcome = FragmentedInput.inEveryCut(input, FrameHeaderFuzzTest::read);
         outcome.header()
                 .ifPresent(header -> {
                     int consumed = input.length - outcome.rest();
@@ -35,7 +35,7 @@ public class FrameHeaderFuzzTest {
         return outcome.header().isPresent();
     }
 
-    private static Outcome read(Pieces pieces) {
+    private static Outcome read(FragmentedInput pieces) {
         FrameInput input = new FrameInput(pieces::read, () -> {});
         try {
             Optional<FrameHeader> header = FrameHeader.read(input);

@@ -2,8 +2,8 @@ package dev.myriarch.websocket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.FragmentedInput;
 import dev.myriarch.testing.FuzzCorpus;
-import dev.myriarch.testing.Pieces;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,20 +56,20 @@ public class MessagesFuzzTest {
     private static boolean accepts(byte[] input) {
         boolean accepted = false;
         for (Side side : Side.values()) {
-            Outcome outcome = Pieces.inEveryCut(input, pieces -> read(pieces, side));
+            Outcome outcome = FragmentedInput.inEveryCut(input, pieces -> read(pieces, side));
             accepted |= outcome.complete();
             List<Arrived> messages = outcome.messages();
             for (Side receiver : Side.values()) {
-                Outcome whole = read(Pieces.whole(frames(messages, receiver)), receiver);
+                Outcome whole = read(FragmentedInput.whole(frames(messages, receiver)), receiver);
                 assertThat(whole).isEqualTo(new Outcome(messages, ""));
-                Outcome cut = read(Pieces.whole(fragments(messages, receiver)), receiver);
+                Outcome cut = read(FragmentedInput.whole(fragments(messages, receiver)), receiver);
                 assertThat(withoutPings(cut)).isEqualTo(withoutPings(whole));
             }
         }
         return accepted;
     }
 
-    private static Outcome read(Pieces pieces, Side side) {
+    private static Outcome read(FragmentedInput pieces, Side side) {
         FrameInput input = new FrameInput(pieces::read, () -> {});
         MessageReader reader =
                 new MessageReader(

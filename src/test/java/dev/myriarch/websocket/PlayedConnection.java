@@ -1,6 +1,6 @@
 package dev.myriarch.websocket;
 
-import dev.myriarch.http.Resting;
+import dev.myriarch.http.IdleConnectionHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ final class PlayedConnection extends QuietConnection {
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
     private ByteBuffer buffered = ByteBuffer.allocate(0);
-    private @Nullable Resting resting;
+    private @Nullable IdleConnectionHandler idleHandler;
     private boolean ended;
     private int rests;
 
@@ -31,12 +31,12 @@ final class PlayedConnection extends QuietConnection {
         this.random = random;
     }
 
-    /** Runs the session to its end, as {@code UpgradedTurns} does. */
+    /** Runs the session to its end, as {@code UpgradedConnectionDriver} does. */
     void play(WebSocketSession session) throws IOException {
         session.run();
-        while (resting != null) {
-            Resting next = resting;
-            resting = null;
+        while (idleHandler != null) {
+            IdleConnectionHandler next = idleHandler;
+            idleHandler = null;
             rests++;
             if (!pieces.hasNext()) {
                 ended = true;
@@ -47,11 +47,11 @@ final class PlayedConnection extends QuietConnection {
         }
     }
 
-    private void arrive(Resting protocol, ByteBuffer arrived) throws IOException {
+    private void arrive(IdleConnectionHandler protocol, ByteBuffer arrived) throws IOException {
         boolean rests = protocol.arrived(arrived, ByteBuffer.allocate(64 + random.nextInt(1000)));
         buffered = arrived;
         if (rests && !arrived.hasRemaining()) {
-            resting = protocol;
+            idleHandler = protocol;
         } else {
             protocol.resume();
         }
@@ -83,11 +83,11 @@ final class PlayedConnection extends QuietConnection {
     }
 
     @Override
-    public boolean rest(Resting next) {
+    public boolean rest(IdleConnectionHandler next) {
         if (!mayRest || ended || buffered.hasRemaining()) {
             return false;
         }
-        resting = next;
+        idleHandler = next;
         return true;
     }
 

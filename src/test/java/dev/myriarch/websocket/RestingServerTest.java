@@ -260,7 +260,7 @@ class RestingServerTest {
         TestServer server = start(new WebSocketOptions(1 << 20, WAIT, WAIT, brief, WAIT));
         RawPeer peer = peer(server);
         sendNumbered(peer, 2000);
-        assertThat(cause(handlers.getFirst()).reason()).isEqualTo(SendSide.NOT_ACCEPTED);
+        assertThat(cause(handlers.getFirst()).reason()).isEqualTo(WebSocketSender.NOT_ACCEPTED);
         assertThat(peer.socket().isConnected()).isTrue();
         Await.until("it is forgotten", WAIT, () -> server.http().stats().openConnections() == 0);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.http.HttpLimits;
 import dev.myriarch.http.TestServer;
+import dev.myriarch.http.TlsContexts;
 import dev.myriarch.http.TlsFiles;
 import dev.myriarch.testing.TestCertificate;
 import dev.myriarch.testing.WebSocketDefaults;
@@ -97,7 +98,7 @@ class TlsWebSocketServerTest {
         try (TestServer server = start(files);
                 WebSocketClient client =
                         new WebSocketClient(
-                                dev.myriarch.http.TlsContexts.client(other),
+                                TlsContexts.client(other),
                                 10,
                                 new SecureRandom(),
                                 InstantSource.system())) {

@@ -41,7 +41,7 @@ class CanonicalYamlTest {
     @Test
     void numbersInsideKeysAreOrderedAsNumbers() {
         assertThat(
-                        KeyOrder.sorted(
+                        CanonicalKeyOrder.sorted(
                                 List.of("a10", "ab", "a2", "otlp/2", "a_b", "otlp", "a1b", "a1_")))
                 .containsExactly("a_b", "a1b", "a1_", "a2", "a10", "ab", "otlp", "otlp/2");
     }

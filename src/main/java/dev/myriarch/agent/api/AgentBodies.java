@@ -3,7 +3,7 @@ package dev.myriarch.agent.api;
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentFacets;
-import dev.myriarch.agent.AgentMap;
+import dev.myriarch.agent.AgentHeatmap;
 import dev.myriarch.agent.AgentPage;
 import dev.myriarch.agent.AgentStanding;
 import dev.myriarch.agent.AgentStore;
@@ -100,7 +100,7 @@ final class AgentBodies {
                 description.hostName(),
                 description.serviceName(),
                 description.version(),
-                Outdated.is(agent, around.newest()),
+                OutdatedCollectors.is(agent, around.newest()),
                 description.osType(),
                 description.attribute("host.arch"),
                 ReportedBodies.status(agent.connection()),
@@ -150,7 +150,7 @@ final class AgentBodies {
                 ReportedBodies.agent(agent, partner),
                 summary(agent, around),
                 agent.assignment().sync(),
-                Outdated.is(agent, around.newest()),
+                OutdatedCollectors.is(agent, around.newest()),
                 around.newest().map(SemanticVersion::toString),
                 Capabilities.names(agent.description().capabilities()),
                 targets,
@@ -227,13 +227,13 @@ final class AgentBodies {
     }
 
     /** Agents of a fleet together; the fleet with the worst agent first. */
-    static AgentHeatmapDto heatmap(AgentMap map) {
-        Map<String, List<AgentMap.Cell>> fleets = new LinkedHashMap<>();
-        map.cells()
+    static AgentHeatmapDto heatmap(AgentHeatmap heatmap) {
+        Map<String, List<AgentHeatmap.Cell>> fleets = new LinkedHashMap<>();
+        heatmap.cells()
                 .forEach(cell ->
                         fleets.computeIfAbsent(cell.fleet(), _ -> new ArrayList<>()).add(cell));
         return new AgentHeatmapDto(
-                map.total(),
+                heatmap.total(),
                 fleets.entrySet().stream()
                         .map(fleet ->
                                 new AgentHeatmapFleetDto(
@@ -242,7 +242,7 @@ final class AgentBodies {
                                                 .map(cell -> cell.id().uuid())
                                                 .toList(),
                                         fleet.getValue().stream()
-                                                .map(AgentMap.Cell::hostName)
+                                                .map(AgentHeatmap.Cell::hostName)
                                                 .toList(),
                                         fleet.getValue().stream()
                                                 .map(cell -> cell.state().text())

@@ -4,10 +4,10 @@ import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentStore;
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.drift.ConfigComparison;
+import dev.myriarch.base.Bulkhead;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.LineDiff;
 import dev.myriarch.base.MyriarchException;
-import dev.myriarch.base.Turns;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.gen.ConfigDiffDto;
 import dev.myriarch.gen.ConfigDocumentDto;
@@ -36,7 +36,7 @@ final class AgentConfigs {
     private static final String MARKER = "[REDACTED";
 
     /** What an agent reports may be half a million keys and values, each an object here. */
-    private final Turns turns = new Turns(2, Duration.ofSeconds(5));
+    private final Bulkhead bulkhead = new Bulkhead(2, Duration.ofSeconds(5));
 
     private final AgentStore agents;
     private final Function<ConfigHash, Optional<byte[]>> rendered;
@@ -114,7 +114,7 @@ final class AgentConfigs {
         String body =
                 known.source() == Source.EFFECTIVE
                         ? text(stored.body())
-                        : turns.take(() -> redactor.redactConfig(text(stored.body())));
+                        : bulkhead.take(() -> redactor.redactConfig(text(stored.body())));
         return new ConfigDocumentDto(
                 known.hash().hex(),
                 stored.contentType(),
@@ -140,7 +140,9 @@ final class AgentConfigs {
         boolean withRows = request.required(Query.class).text("detail").equals(Optional.of("rows"));
         return request.unlessKnown(
                 List.of(before, after, withRows, ConfigProof.RULES),
-                () -> turns.take(() -> ApiResponse.json(diff(before, after, withRows).toValue())));
+                () ->
+                        bulkhead.take(
+                                () -> ApiResponse.json(diff(before, after, withRows).toValue())));
     }
 
     private ConfigDiffDto diff(Known before, Known after, boolean withRows) {

@@ -3,7 +3,7 @@ package dev.myriarch.agent.api;
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentAction;
 import dev.myriarch.agent.AgentFacets;
-import dev.myriarch.agent.AgentMap;
+import dev.myriarch.agent.AgentHeatmap;
 import dev.myriarch.agent.AgentPage;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentState;
@@ -220,11 +220,11 @@ public final class AgentHandlers {
     }
 
     private ApiResponse heatmap(ApiRequest request) {
-        AgentMap map =
+        AgentHeatmap heatmap =
                 counted(request)
                         .map(each -> agents.map(each, MAPPED))
-                        .orElseGet(() -> new AgentMap(List.of(), 0));
-        return ApiResponse.json(AgentBodies.heatmap(map).toValue());
+                        .orElseGet(() -> new AgentHeatmap(List.of(), 0));
+        return ApiResponse.json(AgentBodies.heatmap(heatmap).toValue());
     }
 
     /** Whom facets and the heat map count; empty when nobody can match. */
@@ -237,7 +237,7 @@ public final class AgentHandlers {
 
     /** There are few versions, however many agents there are. */
     private List<String> versions(boolean outdated, Optional<SemanticVersion> newest) {
-        return Outdated.versions(outdated, agents.collectorVersions(), newest);
+        return OutdatedCollectors.versions(outdated, agents.collectorVersions(), newest);
     }
 
     private ApiResponse get(ApiRequest request) {

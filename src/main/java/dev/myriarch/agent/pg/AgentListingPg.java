@@ -2,7 +2,7 @@ package dev.myriarch.agent.pg;
 
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentFacets;
-import dev.myriarch.agent.AgentMap;
+import dev.myriarch.agent.AgentHeatmap;
 import dev.myriarch.agent.AgentPage;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentState;
@@ -100,7 +100,7 @@ final class AgentListingPg {
                 : "%s JOIN %s ON listing.agent_id = agents.id".formatted(agents, LISTING);
     }
 
-    AgentMap map(AgentQuery query, int limit) {
+    AgentHeatmap map(AgentQuery query, int limit) {
         AgentFilter filter = AgentFilter.of(query);
         String condition = filter.sql();
         Jdbc.Binder binder = filter.binder();
@@ -109,7 +109,7 @@ final class AgentListingPg {
             condition = "agent_id = ANY (ARRAY(%s LIMIT %d))".formatted(ids.sql(), limit);
             binder = ids.binder();
         }
-        List<AgentMap.Cell> cells =
+        List<AgentHeatmap.Cell> cells =
                 jdbc.list(
                         "SELECT agent_id, host_name, fleet, state FROM %s WHERE %s ORDER BY %s LIMIT %d"
                                 .formatted(
@@ -119,12 +119,12 @@ final class AgentListingPg {
                                         limit),
                         binder,
                         row ->
-                                new AgentMap.Cell(
+                                new AgentHeatmap.Cell(
                                         new AgentId(row.uuid("agent_id")),
                                         row.text("host_name"),
                                         row.text("fleet"),
                                         AgentState.of(row.text("state"))));
-        return new AgentMap(cells, cells.size() < limit ? cells.size() : total(query));
+        return new AgentHeatmap(cells, cells.size() < limit ? cells.size() : total(query));
     }
 
     List<String> collectorVersions() {

@@ -1,7 +1,7 @@
 package dev.myriarch.agent.pg;
 
 import dev.myriarch.agent.Connection;
-import dev.myriarch.db.GivenRow;
+import dev.myriarch.db.BatchRow;
 import java.util.List;
 
 /** The statements of {@link AgentStorePg}. */
@@ -87,7 +87,7 @@ final class AgentSql {
             """
                     .formatted(
                             Connection.SHORT_GAP.toSeconds(),
-                            GivenRow.table(
+                            BatchRow.table(
                                     "replica text, transport text, address text, holder uuid, at timestamptz"));
 
     static final String TAKE_BACK =
@@ -108,7 +108,7 @@ final class AgentSql {
             """
                     .formatted(
                             LAST_SEEN,
-                            GivenRow.table(
+                            BatchRow.table(
                                     "replica text, holder uuid, at timestamptz, cause text, reason text, seen timestamptz"));
 
     static final String OF_REPLICA =
@@ -193,7 +193,7 @@ final class AgentSql {
               AND desired_config_hash = given.hash AND failures_count_from = 'infinity'
             RETURNING agents.id
             """
-                    .formatted(GivenRow.table("holder uuid, hash text, at timestamptz"), HELD);
+                    .formatted(BatchRow.table("holder uuid, hash text, at timestamptz"), HELD);
 
     static final String MARK_FAILED =
             """

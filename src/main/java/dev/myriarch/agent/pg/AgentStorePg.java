@@ -3,7 +3,7 @@ package dev.myriarch.agent.pg;
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.AgentEvent;
 import dev.myriarch.agent.AgentFacets;
-import dev.myriarch.agent.AgentMap;
+import dev.myriarch.agent.AgentHeatmap;
 import dev.myriarch.agent.AgentPage;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentStanding;
@@ -13,10 +13,10 @@ import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.agent.ListPosition;
 import dev.myriarch.agent.SharedTrouble;
 import dev.myriarch.base.Value;
-import dev.myriarch.db.Combiner;
+import dev.myriarch.db.BatchRow;
 import dev.myriarch.db.Database;
-import dev.myriarch.db.GivenRow;
 import dev.myriarch.db.Jdbc;
+import dev.myriarch.db.RequestBatcher;
 import dev.myriarch.db.Row;
 import dev.myriarch.db.StoredText;
 import dev.myriarch.db.Write;
@@ -54,9 +54,9 @@ public final class AgentStorePg implements AgentStore {
     private final Database database;
     private final AgentListingPg listing;
     private final AgentStandingsPg standings;
-    private final Combiner<AgentId, Optional<Agent>> reads =
-            new Combiner<>(
-                    new Combiner.Limits(MOST_WAITING, MOST_TOGETHER, PATIENCE),
+    private final RequestBatcher<AgentId, Optional<Agent>> reads =
+            new RequestBatcher<>(
+                    new RequestBatcher.Limits(MOST_WAITING, MOST_TOGETHER, PATIENCE),
                     // Two who ask for one agent are answered with one read each.
                     id -> id,
                     this::readAll);
@@ -83,15 +83,15 @@ public final class AgentStorePg implements AgentStore {
     }
 
     /** Many agents that come at once are read with one statement. */
-    private List<Combiner.Outcome<Optional<Agent>>> readAll(List<AgentId> ids) {
+    private List<RequestBatcher.Outcome<Optional<Agent>>> readAll(List<AgentId> ids) {
         if (ids.size() == 1) {
-            return List.of(new Combiner.Outcome.Answered<>(read(ids.getFirst())));
+            return List.of(new RequestBatcher.Outcome.Answered<>(read(ids.getFirst())));
         }
         Map<AgentId, Agent> found = new HashMap<>();
         findAll(ids).forEach(agent -> found.put(agent.id(), agent));
         return ids.stream()
-                .<Combiner.Outcome<Optional<Agent>>>map(
-                        id -> new Combiner.Outcome.Answered<>(Optional.ofNullable(found.get(id))))
+                .<RequestBatcher.Outcome<Optional<Agent>>>map(id ->
+                        new RequestBatcher.Outcome.Answered<>(Optional.ofNullable(found.get(id))))
                 .toList();
     }
 
@@ -139,7 +139,7 @@ public final class AgentStorePg implements AgentStore {
     }
 
     @Override
-    public AgentMap map(AgentQuery query, int limit) {
+    public AgentHeatmap map(AgentQuery query, int limit) {
         return listing.map(query, limit);
     }
 
@@ -190,7 +190,7 @@ public final class AgentStorePg implements AgentStore {
     public boolean disconnect(AgentId id, Holder holder, Disconnection end, Instant now) {
         List<Write> writes = new ArrayList<>();
         writes.add(
-                new GivenRow(id.uuid())
+                new BatchRow(id.uuid())
                         .text("replica", holder.replica())
                         .text("holder", holder.connection().map(UUID::toString))
                         .instant("at", now)
@@ -385,7 +385,7 @@ public final class AgentStorePg implements AgentStore {
 
     @Override
     public boolean storeProof(AgentId id, ConfigProof proof) {
-        GivenRow row = new GivenRow(id.uuid());
+        BatchRow row = new BatchRow(id.uuid());
         ProofJson.put(row, proof);
         return database.write(id.uuid(), List.of(row.in(ReportSql.STORE)))[0] == 1;
     }

@@ -12,7 +12,7 @@ import dev.myriarch.agent.ShortCause;
 import dev.myriarch.agent.UpdateAttempt;
 import dev.myriarch.agent.UpdateAttempts;
 import dev.myriarch.base.Value;
-import dev.myriarch.db.GivenRow;
+import dev.myriarch.db.BatchRow;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Parameters;
 import dev.myriarch.db.StoredText;
@@ -41,7 +41,7 @@ final class AgentWrites {
     private final List<Boolean> needed = new ArrayList<>();
 
     /** What the agent reported, which is one update of its row. */
-    private Optional<GivenRow> report = Optional.empty();
+    private Optional<BatchRow> report = Optional.empty();
 
     private final List<Write> events = new ArrayList<>();
 
@@ -131,15 +131,15 @@ final class AgentWrites {
         }
     }
 
-    private GivenRow report() {
+    private BatchRow report() {
         if (report.isEmpty()) {
             report = Optional.of(heldRow().instant("updated_at", now));
         }
         return report.get();
     }
 
-    private GivenRow heldRow() {
-        return new GivenRow(id.uuid()).text("holder", connection.map(UUID::toString));
+    private BatchRow heldRow() {
+        return new BatchRow(id.uuid()).text("holder", connection.map(UUID::toString));
     }
 
     /** A change of the row, which ends with its condition. */
@@ -224,7 +224,7 @@ final class AgentWrites {
     }
 
     private Write online(AgentWrite.Online online) {
-        return new GivenRow(id.uuid())
+        return new BatchRow(id.uuid())
                 .text("replica", online.replica())
                 .text("transport", online.transport())
                 .text("address", online.remoteAddress())

@@ -1,7 +1,7 @@
 package dev.myriarch.agent.pg;
 
 import dev.myriarch.agent.AgentEvent;
-import dev.myriarch.db.GivenRow;
+import dev.myriarch.db.BatchRow;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Write;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class EventWrites {
         RETURNING agent_id AS id
         """
                 .formatted(
-                        GivenRow.table(
+                        BatchRow.table(
                                 "holder uuid, at timestamptz, type text, severity text, text text, details jsonb"),
                         condition);
     }
@@ -46,8 +46,8 @@ public final class EventWrites {
                         transaction, events.stream().map(EventWrites::ofChange).toList());
     }
 
-    private static GivenRow row(AgentEvent event) {
-        return new GivenRow(event.agent().uuid())
+    private static BatchRow row(AgentEvent event) {
+        return new BatchRow(event.agent().uuid())
                 .instant("at", event.at())
                 .text("type", event.type())
                 .text("severity", event.severity())

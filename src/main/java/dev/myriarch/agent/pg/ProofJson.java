@@ -2,7 +2,7 @@ package dev.myriarch.agent.pg;
 
 import dev.myriarch.agent.ConfigProof;
 import dev.myriarch.base.Value;
-import dev.myriarch.db.GivenRow;
+import dev.myriarch.db.BatchRow;
 import dev.myriarch.domain.ConfigHash;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ final class ProofJson {
     private ProofJson() {}
 
     /** For {@link ReportSql#STORE}. */
-    static void put(GivenRow row, ConfigProof proof) {
+    static void put(BatchRow row, ConfigProof proof) {
         row.text("config_proof", proof.result().text())
                 .text("config_proof_offer", proof.offer().hex())
                 .text("config_proof_report", proof.report().hex())

@@ -1,6 +1,6 @@
 package dev.myriarch.agent.pg;
 
-import dev.myriarch.db.GivenRow;
+import dev.myriarch.db.BatchRow;
 
 /**
  * Deletes what an agent reported before, when it reports something else and no other agent has it.
@@ -62,6 +62,6 @@ final class ReplacedContent {
           FOR UPDATE OF content SKIP LOCKED)
           RETURNING (SELECT id FROM last WHERE last.hash = %1$s.hash) AS id
         """
-                .formatted(table, column, COMMON, GivenRow.table("holder uuid"), AgentSql.HELD);
+                .formatted(table, column, COMMON, BatchRow.table("holder uuid"), AgentSql.HELD);
     }
 }

@@ -1,7 +1,7 @@
 package dev.myriarch.agent.pg;
 
 import dev.myriarch.base.Value;
-import dev.myriarch.db.GivenRow;
+import dev.myriarch.db.BatchRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -91,7 +91,7 @@ final class ReportSql {
                             COLUMNS.stream()
                                     .map(Column::assignment)
                                     .collect(Collectors.joining(", ")),
-                            GivenRow.table(
+                            BatchRow.table(
                                     COLUMNS.stream()
                                             .map(column -> column.name() + " " + column.type())
                                             .collect(

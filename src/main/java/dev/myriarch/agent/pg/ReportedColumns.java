@@ -3,7 +3,7 @@ package dev.myriarch.agent.pg;
 import dev.myriarch.agent.ReportedField;
 import dev.myriarch.agent.ReportedField.Column;
 import dev.myriarch.agent.ReportedFields;
-import dev.myriarch.db.GivenRow;
+import dev.myriarch.db.BatchRow;
 import dev.myriarch.db.Row;
 import java.time.Instant;
 import java.util.Optional;
@@ -57,15 +57,15 @@ final class ReportedColumns {
                         });
     }
 
-    static void put(GivenRow row, ReportedFields fields, Instant now) {
+    static void put(BatchRow row, ReportedFields fields, Instant now) {
         fields.values().keySet().forEach(field -> put(row, field, fields, now));
     }
 
     private static <T> void put(
-            GivenRow row, ReportedField<T> field, ReportedFields fields, Instant now) {
+            BatchRow row, ReportedField<T> field, ReportedFields fields, Instant now) {
         T value = fields.get(field).orElseThrow();
         for (Column<T> column : field.columns()) {
-            GivenRow _ =
+            BatchRow _ =
                     switch (column) {
                         case Column.Text<T> text ->
                                 row.value(

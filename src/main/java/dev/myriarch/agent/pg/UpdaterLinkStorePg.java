@@ -5,8 +5,8 @@ import dev.myriarch.agent.AgentLinks;
 import dev.myriarch.agent.UpdaterLink;
 import dev.myriarch.agent.UpdaterLinkStore;
 import dev.myriarch.base.Brand;
-import dev.myriarch.db.Combiner;
 import dev.myriarch.db.Jdbc;
+import dev.myriarch.db.RequestBatcher;
 import dev.myriarch.db.StoredText;
 import dev.myriarch.domain.AgentId;
 import java.time.Duration;
@@ -57,13 +57,13 @@ public final class UpdaterLinkStorePg implements UpdaterLinkStore {
             """
                     .replace("named", NAMED);
 
-    private static final Combiner.Limits LIMITS =
-            new Combiner.Limits(20_000, 100, Duration.ofSeconds(30));
+    private static final RequestBatcher.Limits LIMITS =
+            new RequestBatcher.Limits(20_000, 100, Duration.ofSeconds(30));
 
     private final Jdbc jdbc;
 
-    private final Combiner<AgentId, List<AgentId>> questions =
-            new Combiner<>(LIMITS, id -> id, this::namingEach);
+    private final RequestBatcher<AgentId, List<AgentId>> questions =
+            new RequestBatcher<>(LIMITS, id -> id, this::namingEach);
 
     public UpdaterLinkStorePg(Jdbc jdbc) {
         this.jdbc = jdbc;
@@ -121,9 +121,9 @@ public final class UpdaterLinkStorePg implements UpdaterLinkStore {
         return questions.waiting();
     }
 
-    private List<Combiner.Outcome<List<AgentId>>> namingEach(List<AgentId> collectors) {
+    private List<RequestBatcher.Outcome<List<AgentId>>> namingEach(List<AgentId> collectors) {
         if (collectors.size() == 1) {
-            return List.of(new Combiner.Outcome.Answered<>(naming(collectors.getFirst())));
+            return List.of(new RequestBatcher.Outcome.Answered<>(naming(collectors.getFirst())));
         }
         Map<AgentId, List<AgentId>> found = new HashMap<>();
         jdbc.list(
@@ -140,8 +140,8 @@ public final class UpdaterLinkStorePg implements UpdaterLinkStore {
                         found.computeIfAbsent(pair.getKey(), _ -> new ArrayList<>())
                                 .add(pair.getValue()));
         return collectors.stream()
-                .<Combiner.Outcome<List<AgentId>>>map(
-                        id -> new Combiner.Outcome.Answered<>(found.getOrDefault(id, List.of())))
+                .<RequestBatcher.Outcome<List<AgentId>>>map(id ->
+                        new RequestBatcher.Outcome.Answered<>(found.getOrDefault(id, List.of())))
                 .toList();
     }
 

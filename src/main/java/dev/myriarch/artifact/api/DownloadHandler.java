@@ -13,9 +13,9 @@ import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
+import dev.myriarch.http.BandwidthLimiter;
 import dev.myriarch.http.ContentSource;
 import dev.myriarch.http.ProblemException;
-import dev.myriarch.http.SharedRate;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ public final class DownloadHandler {
     private final Optional<HostGrants> grants;
     private final ArtifactStore artifacts;
     private final ArtifactCache cache;
-    private final SharedRate rate;
+    private final BandwidthLimiter rate;
     private final InstantSource clock;
 
     /**
@@ -60,7 +60,7 @@ public final class DownloadHandler {
             Optional<HostGrants> grants,
             ArtifactStore artifacts,
             ArtifactCache cache,
-            SharedRate rate,
+            BandwidthLimiter rate,
             InstantSource clock) {
         this.tokens = tokens;
         this.offers = offers;

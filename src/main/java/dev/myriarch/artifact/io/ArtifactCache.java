@@ -7,7 +7,7 @@ import dev.myriarch.artifact.FetchRule;
 import dev.myriarch.artifact.Preparation;
 import dev.myriarch.artifact.ReleasedFile;
 import dev.myriarch.base.UuidV7;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.files.Eviction;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -41,7 +41,7 @@ public final class ArtifactCache implements Preparation.Source, AutoCloseable {
 
     private final ArtifactStore store;
     private final Fetcher fetcher;
-    private final CacheFolder folder;
+    private final CacheDirectory directory;
     private final FetchRule rule;
     private final InstantSource clock;
     private final Consumer<String> results;
@@ -62,13 +62,13 @@ public final class ArtifactCache implements Preparation.Source, AutoCloseable {
     public ArtifactCache(
             ArtifactStore store,
             Fetcher fetcher,
-            CacheFolder folder,
+            CacheDirectory directory,
             int mostAtOnce,
             InstantSource clock,
             Consumer<String> results) {
         this.store = store;
         this.fetcher = fetcher;
-        this.folder = folder;
+        this.directory = directory;
         this.rule = new FetchRule(fetcher.requiresSignature());
         this.turns = new Semaphore(mostAtOnce, true);
         this.clock = clock;
@@ -132,7 +132,7 @@ public final class ArtifactCache implements Preparation.Source, AutoCloseable {
         if (!(artifact.state() instanceof Artifact.State.Ready ready) || !rule.isUsable(ready)) {
             throw new IllegalArgumentException("the artifact was not checked");
         }
-        Optional<Path> here = folder.find(ready.sha256());
+        Optional<Path> here = directory.find(ready.sha256());
         if (here.isPresent()) {
             return new Copy.Here(here.get());
         }
@@ -149,7 +149,8 @@ public final class ArtifactCache implements Preparation.Source, AutoCloseable {
             Optional<String> failure = again.get(patience.toMillis(), TimeUnit.MILLISECONDS);
             return failure.isPresent()
                     ? new Copy.Lost(failure.get())
-                    : folder.find(ready.sha256())
+                    : directory
+                            .find(ready.sha256())
                             .<Copy>map(Copy.Here::new)
                             .orElseGet(Copy.Coming::new);
         } catch (TimeoutException e) {
@@ -273,11 +274,11 @@ public final class ArtifactCache implements Preparation.Source, AutoCloseable {
         }
         Instant now = clock.instant();
         for (Eviction.CachedFile file :
-                Eviction.choose(folder.list(), usedAt, kept, mostBytes, now)) {
-            folder.remove(file.sha256());
+                Eviction.choose(directory.list(), usedAt, kept, mostBytes, now)) {
+            directory.remove(file.sha256());
             LOG.log(Level.INFO, "removed {0} from the cache of artifacts", file.sha256());
         }
-        folder.removeLeftovers(now);
+        directory.removeLeftovers(now);
     }
 
     /** Ends what is being fetched; another replica begins with it again. */

@@ -1,7 +1,7 @@
 package dev.myriarch.artifact.io;
 
 import dev.myriarch.base.Sha256;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.outbound.HttpStream;
 import dev.myriarch.outbound.OutboundException;
 import dev.myriarch.outbound.OutboundException.Kind;
@@ -29,8 +29,8 @@ final class Download {
 
     private static final Set<Kind> PASSING = Set.of(Kind.BROKEN, Kind.TIMEOUT, Kind.UNREACHABLE);
 
-    private final ReleaseSource source;
-    private final CacheFolder folder;
+    private final ReleaseDownloadSite source;
+    private final CacheDirectory directory;
     private final String url;
     private final Runnable progress;
     private MessageDigest digest = Sha256.newDigest();
@@ -42,9 +42,9 @@ final class Download {
     /**
      * @param progress called with every piece; may end the download with an exception
      */
-    Download(ReleaseSource source, CacheFolder folder, String url, Runnable progress) {
+    Download(ReleaseDownloadSite source, CacheDirectory directory, String url, Runnable progress) {
         this.source = source;
-        this.folder = folder;
+        this.directory = directory;
         this.url = url;
         this.progress = progress;
     }
@@ -63,7 +63,7 @@ final class Download {
                 } catch (OutboundException e) {
                     if (!PASSING.contains(e.kind()) || count <= before || tries == MOST_TRIES) {
                         throw FetchException.missing(
-                                ReleaseSource.fileName(url) + ": " + e.getMessage(), e);
+                                ReleaseDownloadSite.fileName(url) + ": " + e.getMessage(), e);
                     }
                     before = count;
                 }
@@ -72,7 +72,7 @@ final class Download {
             throw FetchException.missing(
                     "%s cannot be written to the cache: %s"
                             .formatted(
-                                    ReleaseSource.fileName(url),
+                                    ReleaseDownloadSite.fileName(url),
                                     hasRoom(1 << 20)
                                             ? "check the disk that holds artifacts.dir"
                                             : "the disk of artifacts.dir is full"),
@@ -84,7 +84,7 @@ final class Download {
         try (HttpStream answer = source.large(url, rest())) {
             boolean goesOn = answer.status() == 206 && beginsAt(answer, count);
             if (!goesOn) {
-                ReleaseSource.requireStatus(url, answer.status(), 200);
+                ReleaseDownloadSite.requireStatus(url, answer.status(), 200);
                 startAnew(out);
             }
             version = answer.header("ETag").filter(tag -> tag.startsWith("\""));
@@ -120,13 +120,13 @@ final class Download {
         if (!hasRoom(wanted)) {
             throw FetchException.missing(
                     "%s needs %d MiB, and the disk of artifacts.dir has less"
-                            .formatted(ReleaseSource.fileName(url), (wanted >> 20) + 1));
+                            .formatted(ReleaseDownloadSite.fileName(url), (wanted >> 20) + 1));
         }
     }
 
     private boolean hasRoom(long bytes) {
         try {
-            return folder.usableBytes() >= bytes;
+            return directory.usableBytes() >= bytes;
         } catch (IOException e) {
             return false;
         }
@@ -143,7 +143,8 @@ final class Download {
             count += length;
             if (count > source.mostBytes()) {
                 throw FetchException.refused(
-                        ReleaseSource.fileName(url) + " is larger than artifacts.maxDownloadBytes");
+                        ReleaseDownloadSite.fileName(url)
+                                + " is larger than artifacts.maxDownloadBytes");
             }
             progress.run();
         }

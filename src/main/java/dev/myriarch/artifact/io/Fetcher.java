@@ -2,11 +2,11 @@ package dev.myriarch.artifact.io;
 
 import dev.myriarch.artifact.Artifact;
 import dev.myriarch.artifact.ReleasedFile;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
+import dev.myriarch.sigstore.BundleVerdict;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
 import dev.myriarch.sigstore.TrustedRoot;
-import dev.myriarch.sigstore.Verdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,8 +23,8 @@ public final class Fetcher {
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
     private static final int CHECKSUM_BYTES = 4096;
 
-    private final ReleaseSource source;
-    private final CacheFolder folder;
+    private final ReleaseDownloadSite source;
+    private final CacheDirectory directory;
     private final Checks checks;
 
     /**
@@ -35,7 +35,7 @@ public final class Fetcher {
 
     /** The expected signer, and what checks the signature. */
     public record Signature(ExpectedSigner signer, TrustedRoot root) {
-        Verdict verify(byte[] sha256, byte[] bundle, String tag) throws FetchException {
+        BundleVerdict verify(byte[] sha256, byte[] bundle, String tag) throws FetchException {
             try {
                 return root.verifier().verify(sha256, bundle, signer.withTag(tag));
             } catch (IOException e) {
@@ -45,9 +45,9 @@ public final class Fetcher {
         }
     }
 
-    public Fetcher(ReleaseSource source, CacheFolder folder, Checks checks) {
+    public Fetcher(ReleaseDownloadSite source, CacheDirectory directory, Checks checks) {
         this.source = source;
-        this.folder = folder;
+        this.directory = directory;
         this.checks = checks;
     }
 
@@ -131,11 +131,11 @@ public final class Fetcher {
             throws FetchException {
         Optional<Path> download = Optional.empty();
         try {
-            download = Optional.of(folder.newDownload());
+            download = Optional.of(directory.newDownload());
             Download.Content content =
-                    new Download(source, folder, url, progress).to(download.get());
+                    new Download(source, directory, url, progress).to(download.get());
             Fetched fetched = look.at(download.get(), content);
-            folder.keep(download.get(), fetched.sha256());
+            directory.keep(download.get(), fetched.sha256());
             return fetched;
         } catch (IOException e) {
             throw FetchException.missing(
@@ -179,8 +179,8 @@ public final class Fetcher {
         Signature signature = checks.signature().orElseThrow();
         return switch (signature.verify(
                 HexFormat.of().parseHex(sha256), bundle, file.signedTag())) {
-            case Verdict.Verified(String signer) -> new Signed(signer, bundle);
-            case Verdict.Refused(String reason) ->
+            case BundleVerdict.Verified(String signer) -> new Signed(signer, bundle);
+            case BundleVerdict.Refused(String reason) ->
                     throw FetchException.refused(
                             "the signature of %s was rejected: %s".formatted(file.name(), reason));
         };

@@ -1,9 +1,9 @@
 package dev.myriarch.artifact.io;
 
 import dev.myriarch.base.Sha256;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
+import dev.myriarch.sigstore.BundleVerdict;
 import dev.myriarch.sigstore.BundleVerifier;
-import dev.myriarch.sigstore.Verdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ public final class ListedRelease {
     private static final int LIST_BYTES = 1 << 20;
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) [ *](\\S+)");
 
-    private final ReleaseSource source;
-    private final CacheFolder folder;
+    private final ReleaseDownloadSite source;
+    private final CacheDirectory directory;
     private final Fetcher.Signature signature;
     private final String tag;
 
@@ -32,9 +32,12 @@ public final class ListedRelease {
      * @param tag folder of the release below the source
      */
     public ListedRelease(
-            ReleaseSource source, CacheFolder folder, Fetcher.Signature signature, String tag) {
+            ReleaseDownloadSite source,
+            CacheDirectory directory,
+            Fetcher.Signature signature,
+            String tag) {
         this.source = source;
-        this.folder = folder;
+        this.directory = directory;
         this.signature = signature;
         this.tag = tag;
     }
@@ -63,8 +66,8 @@ public final class ListedRelease {
         byte[] list = source.small(url(LIST), LIST_BYTES);
         byte[] bundle =
                 source.small(url(LIST + ".sigstore.json"), BundleVerifier.MAXIMUM_BUNDLE_BYTES);
-        Verdict verdict = signature.verify(Sha256.digest(list), bundle, tag);
-        if (verdict instanceof Verdict.Refused(String reason)) {
+        BundleVerdict verdict = signature.verify(Sha256.digest(list), bundle, tag);
+        if (verdict instanceof BundleVerdict.Refused(String reason)) {
             throw FetchException.refused(
                     "the signature of %s %s was rejected: %s".formatted(LIST, tag, reason));
         }
@@ -72,7 +75,7 @@ public final class ListedRelease {
     }
 
     /** Fetches a file unless it is in the folder; only the content that the list names counts. */
-    public CacheFolder.Kept fetch(String fileName, Checksums checksums) throws FetchException {
+    public CacheDirectory.Kept fetch(String fileName, Checksums checksums) throws FetchException {
         String sha256 =
                 checksums
                         .of(fileName)
@@ -81,7 +84,7 @@ public final class ListedRelease {
                                         "%s does not have one line for %s"
                                                 .formatted(LIST, fileName)));
         try {
-            Optional<CacheFolder.Kept> here = folder.verified(sha256);
+            Optional<CacheDirectory.Kept> here = directory.verified(sha256);
             return here.isPresent() ? here.get() : load(fileName, sha256);
         } catch (IOException e) {
             throw FetchException.missing(
@@ -89,18 +92,18 @@ public final class ListedRelease {
         }
     }
 
-    private CacheFolder.Kept load(String fileName, String sha256)
+    private CacheDirectory.Kept load(String fileName, String sha256)
             throws IOException, FetchException {
-        Path download = folder.newDownload();
+        Path download = directory.newDownload();
         try {
             Download.Content content =
-                    new Download(source, folder, url(fileName), () -> {}).to(download);
+                    new Download(source, directory, url(fileName), () -> {}).to(download);
             if (!content.sha256().equals(sha256)) {
                 throw FetchException.refused(
                         "%s does not match the checksum in %s".formatted(fileName, LIST));
             }
-            folder.keep(download, sha256);
-            return new CacheFolder.Kept(sha256, content.bytes());
+            directory.keep(download, sha256);
+            return new CacheDirectory.Kept(sha256, content.bytes());
         } finally {
             Files.deleteIfExists(download);
         }

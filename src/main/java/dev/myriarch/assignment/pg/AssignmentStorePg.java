@@ -6,9 +6,9 @@ import dev.myriarch.agent.pg.EventWrites;
 import dev.myriarch.assignment.AssignmentChange;
 import dev.myriarch.assignment.AssignmentStore;
 import dev.myriarch.base.Value;
+import dev.myriarch.db.BatchRow;
 import dev.myriarch.db.Database;
 import dev.myriarch.db.DatabaseException;
-import dev.myriarch.db.GivenRow;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Write;
 import dev.myriarch.domain.AgentId;
@@ -54,7 +54,7 @@ public final class AssignmentStorePg implements AssignmentStore {
             RETURNING agents.id
             """
                     .formatted(
-                            GivenRow.table(
+                            BatchRow.table(
                                     """
                                     labels jsonb, fleet text, assigned text, desired text, desired_fleet text,
                                     version text, error text, at timestamptz, old_fleet text, old_assigned text,
@@ -127,7 +127,7 @@ public final class AssignmentStorePg implements AssignmentStore {
     private static Write.Shared write(Swap swap, Instant now) {
         AssignmentChange change = swap.change();
         Assignment expected = swap.expected();
-        return new GivenRow(swap.id().uuid())
+        return new BatchRow(swap.id().uuid())
                 .value("labels", Value.ofTexts(change.labels()))
                 .text("fleet", change.fleet())
                 .text("assigned", change.assigned().map(ConfigHash::hex))

@@ -6,7 +6,6 @@ import dev.myriarch.audit.AuditEntry;
 import dev.myriarch.audit.ChainCheck;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Database;
-import dev.myriarch.db.DatabaseException;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.Row;
 import java.time.Instant;
@@ -118,7 +117,7 @@ public final class AuditChainPg {
      * Marks the place in the log when another database server has taken over since the last call,
      * or this one went back to an earlier moment. Each of that gives PostgreSQL a new timeline.
      *
-     * @throws DatabaseException also where the database is none that has timelines
+     * @throws dev.myriarch.db.DatabaseException also where the database is none that has timelines
      */
     public void markTakeover(Instant now) {
         String timeline =

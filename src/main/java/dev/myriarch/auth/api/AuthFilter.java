@@ -75,12 +75,13 @@ public final class AuthFilter implements ApiFilter {
                 yield next.handle(request);
             }
             case Authentication.Anonymous _ ->
-                    throw Refusals.unauthorized(
+                    throw AuthProblems.unauthorized(
                             "sign in, or send an API token as Authorization: Bearer");
             case Authentication.Invalid _ ->
-                    throw Refusals.unauthorized(
+                    throw AuthProblems.unauthorized(
                             "the session or API token is no longer valid; sign in again");
-            case Authentication.TooMany(Duration retryAfter) -> throw Refusals.tooMany(retryAfter);
+            case Authentication.TooMany(Duration retryAfter) ->
+                    throw AuthProblems.tooMany(retryAfter);
             case Authentication.Unavailable(RuntimeException cause) ->
                     throw new MyriarchException(
                             ErrorCode.UNAVAILABLE,

@@ -1,8 +1,8 @@
 package dev.myriarch.auth.api;
 
 import dev.myriarch.auth.EnrollmentToken;
+import dev.myriarch.auth.EnrollmentTokenRequest;
 import dev.myriarch.auth.EnrollmentTokenUse;
-import dev.myriarch.auth.EnrollmentTokenWish;
 import dev.myriarch.auth.EnrollmentTokens;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.base.ErrorCode;
@@ -47,7 +47,7 @@ public final class EnrollmentTokenHandlers {
         try {
             created =
                     tokens.create(
-                            new EnrollmentTokenWish(
+                            new EnrollmentTokenRequest(
                                     wanted.name(),
                                     wanted.labels().orElse(Map.of()),
                                     wanted.multiplex().orElse(false),

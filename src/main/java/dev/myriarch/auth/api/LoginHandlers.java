@@ -105,7 +105,7 @@ public final class LoginHandlers {
         String client = ClientKey.of(request.clientAddress());
         Duration delay = auth.loginDelay(client);
         if (delay.isPositive()) {
-            throw Refusals.tooMany(delay);
+            throw AuthProblems.tooMany(delay);
         }
         return client;
     }
@@ -131,9 +131,10 @@ public final class LoginHandlers {
                             issued -> Me.of(user.principal(), Optional.of(issued.session())));
             case LoginOutcome.Refused _ -> {
                 audit.refused(name, method, "", request);
-                throw Refusals.unauthorized("wrong username, password or token");
+                throw AuthProblems.unauthorized("wrong username, password or token");
             }
-            case LoginOutcome.TooMany(Duration retryAfter) -> throw Refusals.tooMany(retryAfter);
+            case LoginOutcome.TooMany(Duration retryAfter) ->
+                    throw AuthProblems.tooMany(retryAfter);
         };
     }
 }

@@ -84,7 +84,7 @@ public final class OidcHandlers {
         String client = ClientKey.of(request.clientAddress());
         Duration delay = auth.countLogin(client);
         if (delay.isPositive()) {
-            throw Refusals.tooMany(delay);
+            throw AuthProblems.tooMany(delay);
         }
         try {
             OidcLogin.Arrival arrival =

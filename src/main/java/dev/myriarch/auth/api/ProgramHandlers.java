@@ -56,7 +56,7 @@ public final class ProgramHandlers {
         String client = ClientKey.of(request.clientAddress());
         Duration delay = auth.loginDelay(client);
         if (delay.isPositive()) {
-            throw Refusals.tooMany(delay);
+            throw AuthProblems.tooMany(delay);
         }
         ProgramLoginRequestDto login = ProgramLoginRequestDto.read(request.json());
         return switch (auth.programs().login(login.code(), login.verifier(), client)) {
@@ -73,8 +73,10 @@ public final class ProgramHandlers {
                                                             issued.session().expiresAt())
                                                     .toValue()));
             case LoginOutcome.Refused _ ->
-                    throw Refusals.unauthorized("the code is no longer valid; run the login again");
-            case LoginOutcome.TooMany(Duration retryAfter) -> throw Refusals.tooMany(retryAfter);
+                    throw AuthProblems.unauthorized(
+                            "the code is no longer valid; run the login again");
+            case LoginOutcome.TooMany(Duration retryAfter) ->
+                    throw AuthProblems.tooMany(retryAfter);
         };
     }
 }

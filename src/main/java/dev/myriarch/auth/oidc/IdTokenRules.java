@@ -20,7 +20,8 @@ final class IdTokenRules {
     /**
      * @throws OidcException that says which rule is broken
      */
-    static void check(Fields claims, String issuer, String clientId, Secret nonce, Instant now) {
+    static void check(
+            ProviderJson claims, String issuer, String clientId, Secret nonce, Instant now) {
         refuseUnless(
                 claims.text("iss").filter(issuer::equals).isPresent(),
                 "the ID token is from another issuer");
@@ -57,13 +58,14 @@ final class IdTokenRules {
     }
 
     /** The provider says so of the claim {@code email} only, whichever the settings read. */
-    private static boolean isVerified(Fields claims, String address) {
+    private static boolean isVerified(ProviderJson claims, String address) {
         return claims.isTrue("email_verified")
                 && claims.text("email").filter(address::equalsIgnoreCase).isPresent();
     }
 
     /** The user of a token that was checked. */
-    static ProvedUser user(Fields claims, OidcSettings settings, String issuer, String idToken) {
+    static ProvedUser user(
+            ProviderJson claims, OidcSettings settings, String issuer, String idToken) {
         String subject = claims.text("sub").orElseThrow();
         Optional<ProvedUser.Email> email =
                 claims.text(settings.emailClaim())

@@ -142,7 +142,7 @@ public final class OidcClient {
         form.put("client_id", settings.clientId());
         settings.proof().add(metadata, settings.clientId(), clock.instant(), headers, form);
         ProviderHttp.Answer answer = provider.http().post(metadata.token(), headers, encode(form));
-        Fields fields = Fields.parse(answer.body(), "the token response");
+        ProviderJson fields = ProviderJson.parse(answer.body(), "the token response");
         if (answer.status() != 200) {
             throw OidcException.refused(
                     "the provider rejected the code: %d %s"
@@ -153,7 +153,7 @@ public final class OidcClient {
     }
 
     /** The error code of RFC 6749, if it looks like one: the rest may hold anything. */
-    private static String errorOf(Fields fields) {
+    private static String errorOf(ProviderJson fields) {
         return fields.text("error").filter(text -> text.matches("[a-z_]{1,40}")).orElse("");
     }
 

@@ -78,7 +78,7 @@ public record PendingLogin(
     }
 
     private static Optional<PendingLogin> parse(byte[] json) {
-        Fields fields = Fields.parse(json, "the sign-in cookie");
+        ProviderJson fields = ProviderJson.parse(json, "the sign-in cookie");
         return fields.time("end")
                 .map(end ->
                         new PendingLogin(
@@ -90,7 +90,7 @@ public record PendingLogin(
                                 end));
     }
 
-    private static Secret secret(Fields fields, String name) {
+    private static Secret secret(ProviderJson fields, String name) {
         return new Secret(fields.text(name).orElseThrow(IllegalArgumentException::new));
     }
 

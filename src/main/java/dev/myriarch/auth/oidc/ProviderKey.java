@@ -34,7 +34,7 @@ record ProviderKey(Optional<String> id, Optional<String> algorithm, PublicKey ke
 
     /** The keys of a set that can be used here; others may be for something else. */
     static List<ProviderKey> parse(byte[] json) {
-        List<Fields> keys = Fields.parse(json, "the key set").objects("keys");
+        List<ProviderJson> keys = ProviderJson.parse(json, "the key set").objects("keys");
         if (keys.size() > MOST_KEYS) {
             throw OidcException.refused(
                     "the key set has %d keys, more than %d".formatted(keys.size(), MOST_KEYS));
@@ -47,7 +47,7 @@ record ProviderKey(Optional<String> id, Optional<String> algorithm, PublicKey ke
         return usable;
     }
 
-    private static Optional<ProviderKey> of(Fields fields) {
+    private static Optional<ProviderKey> of(ProviderJson fields) {
         if (!fields.text("use").orElse("sig").equals("sig")) {
             return Optional.empty();
         }
@@ -64,7 +64,7 @@ record ProviderKey(Optional<String> id, Optional<String> algorithm, PublicKey ke
         }
     }
 
-    private static Optional<PublicKey> rsa(Fields fields) throws GeneralSecurityException {
+    private static Optional<PublicKey> rsa(ProviderJson fields) throws GeneralSecurityException {
         BigInteger modulus = number(fields, "n");
         if (modulus.bitLength() < MIN_RSA_BITS || modulus.bitLength() > MAX_RSA_BITS) {
             return Optional.empty();
@@ -74,7 +74,7 @@ record ProviderKey(Optional<String> id, Optional<String> algorithm, PublicKey ke
                         .generatePublic(new RSAPublicKeySpec(modulus, number(fields, "e"))));
     }
 
-    private static Optional<PublicKey> ellipticCurve(Fields fields)
+    private static Optional<PublicKey> ellipticCurve(ProviderJson fields)
             throws GeneralSecurityException {
         String curve = CURVES.get(fields.text("crv").orElse(""));
         if (curve == null) {
@@ -90,7 +90,7 @@ record ProviderKey(Optional<String> id, Optional<String> algorithm, PublicKey ke
                                         parameters.getParameterSpec(ECParameterSpec.class))));
     }
 
-    private static BigInteger number(Fields fields, String name) {
+    private static BigInteger number(ProviderJson fields, String name) {
         return new BigInteger(1, Base64.getUrlDecoder().decode(fields.text(name).orElse("")));
     }
 

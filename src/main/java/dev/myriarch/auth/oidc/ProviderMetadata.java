@@ -24,7 +24,7 @@ record ProviderMetadata(
      * @param issuer as the settings spell it; a document of another one is refused
      */
     static ProviderMetadata parse(byte[] json, URI issuer) {
-        Fields fields = Fields.parse(json, "the discovery document");
+        ProviderJson fields = ProviderJson.parse(json, "the discovery document");
         String named = fields.text("issuer").orElse("");
         if (!named.equals(issuer.toString())) {
             throw OidcException.refused(
@@ -44,7 +44,7 @@ record ProviderMetadata(
     }
 
     /** A provider with https has no plain endpoints: secrets and tokens travel to them. */
-    private static URI endpoint(Fields fields, String name, URI issuer) {
+    private static URI endpoint(ProviderJson fields, String name, URI issuer) {
         try {
             URI address = URI.create(fields.text(name).orElse(""));
             boolean safe =

@@ -11,14 +11,14 @@ final class SignedToken {
     private final Optional<String> keyId;
     private final byte[] content;
     private final byte[] signature;
-    private final Fields claims;
+    private final ProviderJson claims;
 
     private SignedToken(
             SignatureAlgorithm algorithm,
             Optional<String> keyId,
             byte[] content,
             byte[] signature,
-            Fields claims) {
+            ProviderJson claims) {
         this.algorithm = algorithm;
         this.keyId = keyId;
         this.content = content;
@@ -34,7 +34,7 @@ final class SignedToken {
         if (parts.length != 3) {
             throw OidcException.refused("the ID token does not have three parts");
         }
-        Fields header = Fields.parse(decode(parts[0]), "the ID token header");
+        ProviderJson header = ProviderJson.parse(decode(parts[0]), "the ID token header");
         if (header.at("crit").isPresent()) {
             throw OidcException.refused("the ID token requires an unknown extension");
         }
@@ -50,7 +50,7 @@ final class SignedToken {
                 header.text("kid"),
                 (parts[0] + "." + parts[1]).getBytes(StandardCharsets.US_ASCII),
                 decode(parts[2]),
-                Fields.parse(decode(parts[1]), "the ID token"));
+                ProviderJson.parse(decode(parts[1]), "the ID token"));
     }
 
     private static byte[] decode(String part) {
@@ -69,7 +69,7 @@ final class SignedToken {
     }
 
     /** What it says; call this only after {@link #isSignedBy}. */
-    Fields claims() {
+    ProviderJson claims() {
         return claims;
     }
 }

@@ -1,6 +1,6 @@
 package dev.myriarch.cluster.pg;
 
-import dev.myriarch.base.Vital;
+import dev.myriarch.base.CriticalThread;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,7 +42,7 @@ final class Lease implements AutoCloseable {
     void start() {
         Thread.ofVirtual()
                 .name("leader-lease")
-                .start(Vital.work("watching the lead", this::isClosed, this::watch));
+                .start(CriticalThread.work("watching the lead", this::isClosed, this::watch));
     }
 
     /** Also false when the end has passed and the watching thread was not scheduled yet. */

@@ -1,6 +1,6 @@
 package dev.myriarch.cluster.pg;
 
-import dev.myriarch.base.Vital;
+import dev.myriarch.base.CriticalThread;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -28,7 +28,10 @@ final class Worker implements AutoCloseable {
     }
 
     void start(Runnable work) {
-        thread = Thread.ofVirtual().name(name).start(Vital.work(name, this::isStopped, work));
+        thread =
+                Thread.ofVirtual()
+                        .name(name)
+                        .start(CriticalThread.work(name, this::isStopped, work));
     }
 
     boolean isStopped() {

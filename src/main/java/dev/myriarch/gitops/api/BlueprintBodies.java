@@ -2,9 +2,9 @@ package dev.myriarch.gitops.api;
 
 import dev.myriarch.base.Value;
 import dev.myriarch.blueprint.Blueprint;
+import dev.myriarch.blueprint.BlueprintParameter;
 import dev.myriarch.blueprint.Chain;
 import dev.myriarch.blueprint.Origin;
-import dev.myriarch.blueprint.Parameter;
 import dev.myriarch.blueprint.TextPattern;
 import dev.myriarch.gen.BlueprintDto;
 import dev.myriarch.gen.BlueprintFragmentDto;
@@ -95,8 +95,8 @@ final class BlueprintBodies {
     }
 
     private static BlueprintParameterDto parameter(
-            Snapshot snapshot, Chain chain, Parameter parameter) {
-        Parameter.Constraints constraints = parameter.constraints();
+            Snapshot snapshot, Chain chain, BlueprintParameter parameter) {
+        BlueprintParameter.Constraints constraints = parameter.constraints();
         return new BlueprintParameterDto(
                 parameter.name(),
                 parameter.type().text(),
@@ -116,7 +116,7 @@ final class BlueprintBodies {
                 source(snapshot, parameter.origin()));
     }
 
-    private static String text(Parameter parameter, Value value) {
+    private static String text(BlueprintParameter parameter, Value value) {
         Value shown =
                 REDACTOR.redactTree(new Value.Mapping(Map.of(parameter.name(), value)))
                                 instanceof Value.Mapping(var entries)

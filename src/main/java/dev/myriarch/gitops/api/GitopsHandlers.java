@@ -23,9 +23,9 @@ import dev.myriarch.gitops.GitopsStore;
 import dev.myriarch.gitops.Issue;
 import dev.myriarch.gitops.ObjectKind;
 import dev.myriarch.gitops.ObjectMeta;
-import dev.myriarch.gitops.ObjectsOfFleets;
 import dev.myriarch.gitops.RepositoryObject;
 import dev.myriarch.gitops.Snapshot;
+import dev.myriarch.gitops.VisibleObjects;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
@@ -60,7 +60,7 @@ public final class GitopsHandlers {
      * @param description where it is, without credentials
      * @param branch empty for a folder
      * @param path of the folder that is read; empty: the root
-     * @param fileUrl where people see a file of it; see {@link FileAddress}
+     * @param fileUrl where people see a file of it; see {@link FileUrlTemplate}
      * @param longestPause from the end of a sync to that of the next, when all is well; empty: the
      *     settings want no syncs
      */
@@ -146,7 +146,7 @@ public final class GitopsHandlers {
     }
 
     private Set<String> known(FleetScope scope) {
-        return active.get().map(snapshot -> ObjectsOfFleets.keys(snapshot, scope)).orElse(Set.of());
+        return active.get().map(snapshot -> VisibleObjects.keys(snapshot, scope)).orElse(Set.of());
     }
 
     private ApiResponse listObjects(ApiRequest request) {

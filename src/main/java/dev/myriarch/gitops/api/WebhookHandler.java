@@ -63,21 +63,21 @@ public final class WebhookHandler {
                                                 + " not set"))
                         .get();
         byte[] body = request.body();
-        if (!PushProof.isValid(request, body, known, clock.instant())) {
+        if (!WebhookVerifier.isValid(request, body, known, clock.instant())) {
             throw new MyriarchException(
                     ErrorCode.UNAUTHORIZED,
                     "the webhook secret doesn't match gitops.webhookSecretFile, or the"
                             + " clocks are minutes apart");
         }
-        PushNews news = PushNews.read(body);
-        if (branch.isPresent() && news.branch().isPresent() && !news.branch().equals(branch)) {
+        PushEvent push = PushEvent.read(body);
+        if (branch.isPresent() && push.branch().isPresent() && !push.branch().equals(branch)) {
             return accepted("nothing to do: this server tracks branch " + branch.get());
         }
         if (!isNew(request)) {
             return accepted("nothing to do: duplicate delivery");
         }
         bus.publish(
-                news.commit()
+                push.commit()
                         .<BusEvent>map(BusEvent.GitopsPushed::new)
                         .orElseGet(BusEvent.GitopsSyncRequested::new));
         return accepted("sync requested");

@@ -1,7 +1,7 @@
 package dev.myriarch.gitops.git;
 
-import dev.myriarch.files.FolderLock;
-import dev.myriarch.files.Trees;
+import dev.myriarch.files.DirectoryLock;
+import dev.myriarch.files.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -28,7 +28,7 @@ final class GitClone implements AutoCloseable {
     private Optional<Opened> opened = Optional.empty();
     private int fetches;
 
-    private record Opened(Path folder, FolderLock lock, BoundedRepository repository) {}
+    private record Opened(Path folder, DirectoryLock lock, BoundedRepository repository) {}
 
     GitClone(GitSettings settings) {
         this.settings = settings;
@@ -50,17 +50,17 @@ final class GitClone implements AutoCloseable {
         try {
             return create(folder);
         } catch (IOException | RuntimeException e) {
-            Trees.delete(folder);
+            FileTrees.delete(folder);
             throw e;
         }
     }
 
     private Opened create(Path folder) throws IOException {
-        FolderLock lock =
-                FolderLock.tryLock(folder)
+        DirectoryLock lock =
+                DirectoryLock.tryLock(folder)
                         .orElseThrow(() -> new IllegalStateException("the folder is new"));
         try {
-            FolderLock.sweepBeside(folder, PREFIX, _ -> true);
+            DirectoryLock.sweepBeside(folder, PREFIX, _ -> true);
             BoundedRepository repository =
                     new BoundedRepository(
                             folder.resolve("repository.git").toFile(), settings.limits().memory());
@@ -111,8 +111,8 @@ final class GitClone implements AutoCloseable {
 
     private static void delete(Opened clone) {
         clone.repository().close();
-        try (FolderLock _ = clone.lock()) {
-            Trees.delete(clone.folder());
+        try (DirectoryLock _ = clone.lock()) {
+            FileTrees.delete(clone.folder());
         } catch (IOException e) {
             LOG.log(Level.WARNING, "cannot delete the clone " + clone.folder(), e);
         }

@@ -69,9 +69,9 @@ public final class GitSource implements RepositorySource, AutoCloseable {
             try {
                 return look(known, since, access);
             } catch (IOException e) {
-                boolean remote = GitReason.isRemote(e, settings, access.refusal());
+                boolean remote = GitErrorMessages.isRemote(e, settings, access.refusal());
                 if (remote || !mayMend) {
-                    return new Fetch.Failed(GitReason.of(e, settings, access.refusal()));
+                    return new Fetch.Failed(GitErrorMessages.of(e, settings, access.refusal()));
                 }
             }
         }

@@ -88,7 +88,7 @@ public final class DirectorySource implements RepositorySource {
     }
 
     private Fetch.Content read(DirectoryListing listing, Instant now) throws IOException {
-        FolderHash hash = new FolderHash();
+        DirectoryHash hash = new DirectoryHash();
         List<RepositoryFile> files = new ArrayList<>();
         List<Issue> issues = new ArrayList<>(listing.issues());
         long total = 0;

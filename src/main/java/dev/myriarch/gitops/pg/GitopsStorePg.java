@@ -4,9 +4,9 @@ import dev.myriarch.audit.AuditAction;
 import dev.myriarch.audit.AuditEvent;
 import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.base.Value;
-import dev.myriarch.db.Combiner;
 import dev.myriarch.db.Database;
 import dev.myriarch.db.Jdbc;
+import dev.myriarch.db.RequestBatcher;
 import dev.myriarch.db.Row;
 import dev.myriarch.gitops.Commit;
 import dev.myriarch.gitops.GitopsStatus;
@@ -83,13 +83,13 @@ public final class GitopsStorePg implements GitopsStore {
     private static final String FORGET_CONFIRMATION = "DELETE FROM kv WHERE key = ?";
 
     /** Agents that register ask for it, each after its assignment was stored. */
-    private static final Combiner.Limits LIMITS =
-            new Combiner.Limits(20_000, 1000, Duration.ofSeconds(30));
+    private static final RequestBatcher.Limits LIMITS =
+            new RequestBatcher.Limits(20_000, 1000, Duration.ofSeconds(30));
 
     private final Database database;
 
-    private final Combiner<Object, Optional<String>> revision =
-            new Combiner<>(LIMITS, question -> question, this::answerAll);
+    private final RequestBatcher<Object, Optional<String>> revision =
+            new RequestBatcher<>(LIMITS, question -> question, this::answerAll);
 
     public GitopsStorePg(Database database) {
         this.database = database;
@@ -121,9 +121,9 @@ public final class GitopsStorePg implements GitopsStore {
         return database.isExclusive() ? readRevision() : revision.ask(new Object());
     }
 
-    private List<Combiner.Outcome<Optional<String>>> answerAll(List<Object> questions) {
+    private List<RequestBatcher.Outcome<Optional<String>>> answerAll(List<Object> questions) {
         return Collections.nCopies(
-                questions.size(), new Combiner.Outcome.Answered<>(readRevision()));
+                questions.size(), new RequestBatcher.Outcome.Answered<>(readRevision()));
     }
 
     private Optional<String> readRevision() {

@@ -2,17 +2,17 @@ package dev.myriarch.install.api;
 
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.gen.InstallBundleDto;
 import dev.myriarch.gen.InstallBundleListDto;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
+import dev.myriarch.http.BandwidthLimiter;
 import dev.myriarch.http.ContentSource;
 import dev.myriarch.http.ProblemException;
 import dev.myriarch.http.ProblemIssue;
-import dev.myriarch.http.SharedRate;
 import dev.myriarch.install.Bundle;
 import dev.myriarch.install.Bundle.State;
 import dev.myriarch.install.Bundles;
@@ -31,9 +31,9 @@ import java.util.function.Consumer;
 public final class BundleHandlers {
     private static final Logger LOG = System.getLogger("dev.myriarch.install");
 
-    private final HostGate gate;
+    private final HostAuthenticator hostAuthenticator;
     private final LocalBundles bundles;
-    private final SharedRate rate;
+    private final BandwidthLimiter rate;
     private final Consumer<String> results;
 
     /**
@@ -41,8 +41,11 @@ public final class BundleHandlers {
      * @param results told what became of each download
      */
     public BundleHandlers(
-            HostGate gate, LocalBundles bundles, SharedRate rate, Consumer<String> results) {
-        this.gate = gate;
+            HostAuthenticator hostAuthenticator,
+            LocalBundles bundles,
+            BandwidthLimiter rate,
+            Consumer<String> results) {
+        this.hostAuthenticator = hostAuthenticator;
         this.bundles = bundles;
         this.rate = rate;
         this.results = results;
@@ -53,7 +56,8 @@ public final class BundleHandlers {
                 Operation.LIST_INSTALL_BUNDLES,
                 _ -> list(),
                 Operation.DOWNLOAD_INSTALL_BUNDLE,
-                Refusals.counted(this::download, result -> results.accept(count(result))));
+                InstallErrorResponses.counted(
+                        this::download, result -> results.accept(count(result))));
     }
 
     private static String count(String result) {
@@ -95,7 +99,7 @@ public final class BundleHandlers {
     }
 
     private ApiResponse download(ApiRequest request) throws IOException {
-        HostPlanner.Enrollment enrollment = gate.require(request);
+        HostPlanner.Enrollment enrollment = hostAuthenticator.require(request);
         Bundle bundle =
                 bundles.shelf()
                         .find(request.path("filename"))
@@ -107,7 +111,7 @@ public final class BundleHandlers {
             bundles.prepare();
         }
         State.Ready ready = InstallCommands.ready(bundle);
-        CacheFolder.OpenFile file =
+        CacheDirectory.OpenFile file =
                 bundles.open(bundle, ready).orElseThrow(BundleHandlers::fetchedAgain);
         LOG.log(
                 Level.INFO,

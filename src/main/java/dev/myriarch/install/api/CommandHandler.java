@@ -27,7 +27,8 @@ public final class CommandHandler {
     }
 
     public Map<Operation, ApiHandler> handlers() {
-        return Map.of(Operation.RENDER_INSTALL_COMMANDS, Refusals.answered(this::render));
+        return Map.of(
+                Operation.RENDER_INSTALL_COMMANDS, InstallErrorResponses.answered(this::render));
     }
 
     private ApiResponse render(ApiRequest request) throws IOException {

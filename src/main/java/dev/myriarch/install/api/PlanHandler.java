@@ -13,7 +13,7 @@ import dev.myriarch.http.ApiResponse;
 import dev.myriarch.install.HostPlanner;
 import dev.myriarch.install.HostRequest;
 import dev.myriarch.install.InstallPlan;
-import dev.myriarch.install.PlanText;
+import dev.myriarch.install.InstallPlanFormat;
 import dev.myriarch.install.Platform;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 public final class PlanHandler {
     private static final Logger LOG = System.getLogger("dev.myriarch.install");
 
-    private final HostGate gate;
+    private final HostAuthenticator hostAuthenticator;
     private final HostPlanner planner;
     private final Set<Platform> platforms;
     private final Consumer<String> results;
@@ -39,12 +39,12 @@ public final class PlanHandler {
      * @param results told what became of each request
      */
     public PlanHandler(
-            HostGate gate,
+            HostAuthenticator hostAuthenticator,
             HostPlanner planner,
             Set<Platform> platforms,
             Consumer<String> results,
             InstantSource clock) {
-        this.gate = gate;
+        this.hostAuthenticator = hostAuthenticator;
         this.planner = planner;
         this.platforms = Set.copyOf(platforms);
         this.results = results;
@@ -52,11 +52,12 @@ public final class PlanHandler {
     }
 
     public Map<Operation, ApiHandler> handlers() {
-        return Map.of(Operation.GET_INSTALL_PLAN, Refusals.counted(this::plan, results));
+        return Map.of(
+                Operation.GET_INSTALL_PLAN, InstallErrorResponses.counted(this::plan, results));
     }
 
     private ApiResponse plan(ApiRequest request) throws IOException {
-        HostPlanner.Enrollment enrollment = gate.require(request);
+        HostPlanner.Enrollment enrollment = hostAuthenticator.require(request);
         InstallPlanRequestDto body = InstallPlanRequestDto.read(request.json());
         HostRequest host =
                 HostRequest.check(
@@ -68,7 +69,7 @@ public final class PlanHandler {
                                 body.collectorVersion()),
                         platforms);
         InstallPlan plan = planner.plan(host, enrollment, clock.instant());
-        String text = PlanText.write(plan);
+        String text = InstallPlanFormat.write(plan);
         LOG.log(
                 Level.INFO,
                 "a host with the enrollment token {0} installs {1} on {2} for the fleet {3}",

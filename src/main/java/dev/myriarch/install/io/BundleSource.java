@@ -2,7 +2,7 @@ package dev.myriarch.install.io;
 
 import dev.myriarch.artifact.io.FetchException;
 import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.install.BundleName;
 import dev.myriarch.install.Bundles;
 import java.util.Comparator;
@@ -17,7 +17,7 @@ public interface BundleSource {
     Offer offer();
 
     /** Puts a bundle into the cache, after everything about it was checked. */
-    CacheFolder.Kept fetch(BundleName name) throws FetchException;
+    CacheDirectory.Kept fetch(BundleName name) throws FetchException;
 
     /**
      * @param version of all bundles
@@ -56,7 +56,7 @@ public interface BundleSource {
             }
 
             @Override
-            public CacheFolder.Kept fetch(BundleName name) {
+            public CacheDirectory.Kept fetch(BundleName name) {
                 throw new IllegalArgumentException("there is no bundle " + name);
             }
         };

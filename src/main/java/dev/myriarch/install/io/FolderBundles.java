@@ -2,7 +2,7 @@ package dev.myriarch.install.io;
 
 import dev.myriarch.artifact.io.FetchException;
 import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.install.BundleName;
 import dev.myriarch.install.Bundles;
 import dev.myriarch.install.Platform;
@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 public final class FolderBundles implements BundleSource {
     private final Path folder;
     private final Set<Platform> platforms;
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
 
-    public FolderBundles(Path folder, Collection<Platform> platforms, CacheFolder cache) {
+    public FolderBundles(Path folder, Collection<Platform> platforms, CacheDirectory cache) {
         this.folder = folder;
         this.platforms = Set.copyOf(platforms);
         this.cache = cache;
@@ -69,7 +69,7 @@ public final class FolderBundles implements BundleSource {
     }
 
     @Override
-    public CacheFolder.Kept fetch(BundleName name) throws FetchException {
+    public CacheDirectory.Kept fetch(BundleName name) throws FetchException {
         try (InputStream content =
                 Files.newInputStream(folder.resolve(name.toString()), LinkOption.NOFOLLOW_LINKS)) {
             return cache.copy(content);

@@ -1,7 +1,7 @@
 package dev.myriarch.install.io;
 
 import dev.myriarch.artifact.io.FetchException;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.install.Bundle;
 import dev.myriarch.install.Bundle.State;
 import dev.myriarch.install.BundleName;
@@ -36,7 +36,7 @@ public final class LocalBundles implements Bundles, AutoCloseable {
     private static final int READERS = 2;
 
     private final BundleSource source;
-    private final CacheFolder cache;
+    private final CacheDirectory cache;
     private final InstantSource clock;
     private final Map<Key, State> states = new ConcurrentHashMap<>();
     private final Semaphore turn = new Semaphore(1, true);
@@ -46,7 +46,7 @@ public final class LocalBundles implements Bundles, AutoCloseable {
 
     private record Key(BundleName name, String stamp) {}
 
-    public LocalBundles(BundleSource source, CacheFolder cache, InstantSource clock) {
+    public LocalBundles(BundleSource source, CacheDirectory cache, InstantSource clock) {
         this.source = source;
         this.cache = cache;
         this.clock = clock;
@@ -95,7 +95,7 @@ public final class LocalBundles implements Bundles, AutoCloseable {
         try {
             turn.acquire();
             try {
-                CacheFolder.Kept kept = source.fetch(key.name());
+                CacheDirectory.Kept kept = source.fetch(key.name());
                 result = new State.Ready(kept.sha256(), kept.bytes());
                 LOG.log(Level.INFO, "{0} is ready for new hosts", key.name());
             } finally {
@@ -120,9 +120,9 @@ public final class LocalBundles implements Bundles, AutoCloseable {
      * Opens an archive and looks at its content anew. Empty when it is gone or damaged: then it is
      * fetched again.
      */
-    public Optional<CacheFolder.OpenFile> open(Bundle bundle, State.Ready ready)
+    public Optional<CacheDirectory.OpenFile> open(Bundle bundle, State.Ready ready)
             throws IOException {
-        Optional<CacheFolder.OpenFile> file = Optional.empty();
+        Optional<CacheDirectory.OpenFile> file = Optional.empty();
         readers.acquireUninterruptibly();
         try {
             file = cache.open(ready.sha256());

@@ -3,7 +3,7 @@ package dev.myriarch.install.io;
 import dev.myriarch.artifact.io.FetchException;
 import dev.myriarch.artifact.io.ListedRelease;
 import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.install.BundleName;
 import dev.myriarch.install.Bundles;
 import dev.myriarch.install.Platform;
@@ -67,7 +67,7 @@ public final class ReleaseBundles implements BundleSource {
     }
 
     @Override
-    public CacheFolder.Kept fetch(BundleName name) throws FetchException {
+    public CacheDirectory.Kept fetch(BundleName name) throws FetchException {
         return release.fetch(name.toString(), release.checksums());
     }
 }

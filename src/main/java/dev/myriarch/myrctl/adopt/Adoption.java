@@ -2,7 +2,7 @@ package dev.myriarch.myrctl.adopt;
 
 import dev.myriarch.base.Brand;
 import dev.myriarch.base.Value;
-import dev.myriarch.myrctl.adopt.Part.Noted;
+import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,14 +55,14 @@ public final class Adoption {
             String parameter,
             String purpose,
             Set<Integer> owners,
-            Part.Group configuration) {}
+            CommentedNode.Group configuration) {}
 
-    private void addFragment(Set<Integer> owners, Part.Group configuration) {
+    private void addFragment(Set<Integer> owners, CommentedNode.Group configuration) {
         if (owners.size() == sources.size()) {
             return;
         }
         List<List<String>> added = new ArrayList<>();
-        Part.Group ordered = ordered(configuration);
+        CommentedNode.Group ordered = ordered(configuration);
         collectNew(ordered, Optional.of(base()), List.of(), added);
         boolean adds = !added.isEmpty();
         if (!adds) {
@@ -82,11 +82,11 @@ public final class Adoption {
                         configuration));
     }
 
-    private Part.Group base() {
+    private CommentedNode.Group base() {
         return merged.layers().values().iterator().next();
     }
 
-    private static Part.Group ordered(Part.Group configuration) {
+    private static CommentedNode.Group ordered(CommentedNode.Group configuration) {
         Map<String, Noted> entries = new LinkedHashMap<>();
         for (String section : SECTIONS) {
             Noted found = configuration.entries().get(section);
@@ -95,32 +95,33 @@ public final class Adoption {
             }
         }
         configuration.entries().forEach(entries::putIfAbsent);
-        return new Part.Group(entries);
+        return new CommentedNode.Group(entries);
     }
 
     /** The topmost paths that the base lacks. */
     private static void collectNew(
-            Part.Group group,
-            Optional<Part.Group> base,
+            CommentedNode.Group group,
+            Optional<CommentedNode.Group> base,
             List<String> path,
             List<List<String>> found) {
         group.entries()
                 .forEach((key, each) -> {
                     List<String> below = Names.join(path, key);
-                    Optional<Part> there =
-                            base.map(Part.Group::entries)
+                    Optional<CommentedNode> there =
+                            base.map(CommentedNode.Group::entries)
                                     .map(entries -> entries.get(key))
                                     .map(Noted::part);
                     // A section or the map of pipelines is no thing of its own.
                     boolean isFrame =
                             path.isEmpty() || below.equals(List.of("service", "pipelines"));
-                    if (each.part() instanceof Part.Group inner && (there.isPresent() || isFrame)) {
+                    if (each.part() instanceof CommentedNode.Group inner
+                            && (there.isPresent() || isFrame)) {
                         collectNew(
                                 inner,
                                 there.map(part ->
-                                        part instanceof Part.Group known
+                                        part instanceof CommentedNode.Group known
                                                 ? known
-                                                : Part.Group.EMPTY),
+                                                : CommentedNode.Group.EMPTY),
                                 below,
                                 found);
                     } else if (there.isEmpty()) {
@@ -129,10 +130,10 @@ public final class Adoption {
                 });
     }
 
-    private static List<String> firstLeaf(Part.Group group) {
+    private static List<String> firstLeaf(CommentedNode.Group group) {
         List<String> path = new ArrayList<>();
-        Part part = group;
-        while (part instanceof Part.Group(var entries) && !entries.isEmpty()) {
+        CommentedNode part = group;
+        while (part instanceof CommentedNode.Group(var entries) && !entries.isEmpty()) {
             String key = entries.keySet().iterator().next();
             path.add(key);
             part = entries.values().iterator().next().part();
@@ -208,7 +209,7 @@ public final class Adoption {
         lines.addAll(PartWriter.indented(indent, PartWriter.field(key, value)));
     }
 
-    private static List<String> declaration(Setting setting) {
+    private static List<String> declaration(ExtractedParameter setting) {
         List<String> lines = new ArrayList<>();
         lines.add("    - name: " + setting.name());
         lines.add("      type: " + setting.type());
@@ -252,7 +253,7 @@ public final class Adoption {
     /** Parameters that differ from their defaults. */
     private Map<String, Value> parameters(int number) {
         Map<String, Value> given = new LinkedHashMap<>();
-        for (Setting each : merged.settings()) {
+        for (ExtractedParameter each : merged.settings()) {
             Value value = each.values().get(number);
             if (value != null && !each.usual().equals(Optional.of(value))) {
                 given.put(each.name(), value);

@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.adopt;
 
 import dev.myriarch.base.Value;
-import dev.myriarch.myrctl.adopt.Part.Noted;
+import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,25 +21,28 @@ final class Merger {
     private static final String SERVICE = "service";
 
     private final Names names = new Names();
-    private final Map<Set<Integer>, Part.Group> layers = new LinkedHashMap<>();
-    private final List<Setting> settings = new ArrayList<>();
+    private final Map<Set<Integer>, CommentedNode.Group> layers = new LinkedHashMap<>();
+    private final List<ExtractedParameter> settings = new ArrayList<>();
 
     /**
      * @param layers by the numbers of the configurations that have them, those of more first, so
      *     that a part of few wins over one of many
      * @param names those that are taken
      */
-    record Merged(Map<Set<Integer>, Part.Group> layers, List<Setting> settings, Names names) {}
+    record Merged(
+            Map<Set<Integer>, CommentedNode.Group> layers,
+            List<ExtractedParameter> settings,
+            Names names) {}
 
-    static Merged merge(List<Part.Group> configurations) {
+    static Merged merge(List<CommentedNode.Group> configurations) {
         Merger merger = new Merger();
         Map<Integer, Noted> variants = new TreeMap<>();
-        for (Part.Group each : configurations) {
+        for (CommentedNode.Group each : configurations) {
             variants.put(variants.size(), Noted.of(each));
         }
-        merger.layers.put(Set.copyOf(variants.keySet()), Part.Group.EMPTY);
+        merger.layers.put(Set.copyOf(variants.keySet()), CommentedNode.Group.EMPTY);
         merger.place(List.of(), variants);
-        Map<Set<Integer>, Part.Group> ordered = new LinkedHashMap<>();
+        Map<Set<Integer>, CommentedNode.Group> ordered = new LinkedHashMap<>();
         merger.layers.entrySet().stream()
                 .sorted((one, other) -> other.getKey().size() - one.getKey().size())
                 .forEach(entry -> ordered.put(entry.getKey(), entry.getValue()));
@@ -57,9 +60,9 @@ final class Merger {
         variants.values().forEach(each -> values.add(each.value()));
         if (values.size() == 1 && !path.isEmpty()) {
             put(variants.keySet(), path, first);
-        } else if (all(variants, Part.Group.class)) {
+        } else if (all(variants, CommentedNode.Group.class)) {
             if (!path.isEmpty()) {
-                put(variants.keySet(), path, first.with(Part.Group.EMPTY));
+                put(variants.keySet(), path, first.with(CommentedNode.Group.EMPTY));
             }
             placeEntries(path, variants);
         } else {
@@ -75,7 +78,7 @@ final class Merger {
     private void placeEntries(List<String> path, Map<Integer, Noted> variants) {
         Map<String, Map<Integer, Noted>> byKey = new LinkedHashMap<>();
         variants.forEach((number, each) ->
-                ((Part.Group) each.part())
+                ((CommentedNode.Group) each.part())
                         .entries()
                         .forEach((key, value) ->
                                 byKey.computeIfAbsent(key, _ -> new TreeMap<>())
@@ -131,21 +134,21 @@ final class Merger {
         if (variants.values().stream().allMatch(each -> each.value().equals(first.value()))) {
             return true;
         }
-        if (all(variants, Part.Leaf.class) || isListParameter(path, variants)) {
+        if (all(variants, CommentedNode.Leaf.class) || isListParameter(path, variants)) {
             return variants.values().stream()
-                                    .map(each -> Setting.type(each.value()))
+                                    .map(each -> ExtractedParameter.type(each.value()))
                                     .distinct()
                                     .count()
                             == 1
-                    && Setting.type(first.value()).isPresent();
+                    && ExtractedParameter.type(first.value()).isPresent();
         }
         if (path.getFirst().equals(SERVICE)) {
             return false;
         }
         return switch (first.part()) {
-            case Part.Items(_, var elements) -> {
+            case CommentedNode.Items(_, var elements) -> {
                 boolean sameLength =
-                        all(variants, Part.Items.class)
+                        all(variants, CommentedNode.Items.class)
                                 && variants.values().stream()
                                         .allMatch(each -> elements(each).size() == elements.size());
                 boolean alike = sameLength;
@@ -154,8 +157,8 @@ final class Merger {
                 }
                 yield alike;
             }
-            case Part.Group(var entries) ->
-                    all(variants, Part.Group.class)
+            case CommentedNode.Group(var entries) ->
+                    all(variants, CommentedNode.Group.class)
                             && variants.values().stream()
                                     .allMatch(
                                             each -> entries(each).keySet().equals(entries.keySet()))
@@ -164,7 +167,7 @@ final class Merger {
                                             isCommon(
                                                     Names.join(path, key),
                                                     entriesAt(variants, key)));
-            case Part.Leaf _, Part.Use _ -> false;
+            case CommentedNode.Leaf _, CommentedNode.Use _ -> false;
         };
     }
 
@@ -173,7 +176,8 @@ final class Merger {
         return !path.getFirst().equals(SERVICE)
                 && variants.values().stream()
                         .allMatch(each ->
-                                each.part() instanceof Part.Items items && items.isScalars());
+                                each.part() instanceof CommentedNode.Items items
+                                        && items.isScalars());
     }
 
     private Noted withParameters(List<String> path, Map<Integer, Noted> variants) {
@@ -181,19 +185,19 @@ final class Merger {
         if (variants.values().stream().allMatch(each -> each.value().equals(first.value()))) {
             return first;
         }
-        if (all(variants, Part.Leaf.class) || isListParameter(path, variants)) {
-            return first.with(new Part.Use(parameter(path, variants)));
+        if (all(variants, CommentedNode.Leaf.class) || isListParameter(path, variants)) {
+            return first.with(new CommentedNode.Use(parameter(path, variants)));
         }
         return switch (first.part()) {
-            case Part.Items(boolean flow, var elements) -> {
+            case CommentedNode.Items(boolean flow, var elements) -> {
                 List<Noted> common = new ArrayList<>();
                 for (int at = 0; at < elements.size(); at++) {
                     Map<Integer, Noted> each = elementsAt(variants, at);
                     common.add(withParameters(Names.ofElement(path, each.values()), each));
                 }
-                yield first.with(new Part.Items(flow, common));
+                yield first.with(new CommentedNode.Items(flow, common));
             }
-            case Part.Group(var entries) -> {
+            case CommentedNode.Group(var entries) -> {
                 Map<String, Noted> common = new LinkedHashMap<>();
                 entries.keySet()
                         .forEach(key ->
@@ -201,9 +205,9 @@ final class Merger {
                                         key,
                                         withParameters(
                                                 Names.join(path, key), entriesAt(variants, key))));
-                yield first.with(new Part.Group(common));
+                yield first.with(new CommentedNode.Group(common));
             }
-            case Part.Leaf _, Part.Use _ ->
+            case CommentedNode.Leaf _, CommentedNode.Use _ ->
                     throw new IllegalStateException("isCommon was not asked");
         };
     }
@@ -213,14 +217,14 @@ final class Merger {
         Map<Integer, Value> values = new TreeMap<>();
         variants.forEach((number, each) -> values.put(number, each.value()));
         if (Names.isTelling(values.values())) {
-            for (Setting each : settings) {
+            for (ExtractedParameter each : settings) {
                 if (each.values().equals(values)) {
                     return each.name();
                 }
             }
         }
-        Setting setting =
-                new Setting(
+        ExtractedParameter setting =
+                new ExtractedParameter(
                         names.parameter(path),
                         String.join("::", path),
                         values,
@@ -232,33 +236,37 @@ final class Merger {
     private void put(Set<Integer> owners, List<String> path, Noted part) {
         layers.merge(
                 Set.copyOf(owners),
-                put(Part.Group.EMPTY, path, part),
+                put(CommentedNode.Group.EMPTY, path, part),
                 (before, _) -> put(before, path, part));
     }
 
-    private static Part.Group put(Part.Group group, List<String> path, Noted part) {
+    private static CommentedNode.Group put(
+            CommentedNode.Group group, List<String> path, Noted part) {
         Map<String, Noted> entries = new LinkedHashMap<>(group.entries());
         String key = path.getFirst();
-        Noted before = entries.getOrDefault(key, Noted.of(Part.Group.EMPTY));
+        Noted before = entries.getOrDefault(key, Noted.of(CommentedNode.Group.EMPTY));
         if (path.size() == 1) {
             entries.put(key, part);
         } else {
-            Part.Group inner = before.part() instanceof Part.Group found ? found : Part.Group.EMPTY;
+            CommentedNode.Group inner =
+                    before.part() instanceof CommentedNode.Group found
+                            ? found
+                            : CommentedNode.Group.EMPTY;
             entries.put(key, before.with(put(inner, path.subList(1, path.size()), part)));
         }
-        return new Part.Group(entries);
+        return new CommentedNode.Group(entries);
     }
 
-    private static boolean all(Map<Integer, Noted> variants, Class<? extends Part> type) {
+    private static boolean all(Map<Integer, Noted> variants, Class<? extends CommentedNode> type) {
         return variants.values().stream().allMatch(each -> type.isInstance(each.part()));
     }
 
     private static List<Noted> elements(Noted list) {
-        return ((Part.Items) list.part()).elements();
+        return ((CommentedNode.Items) list.part()).elements();
     }
 
     private static Map<String, Noted> entries(Noted group) {
-        return ((Part.Group) group.part()).entries();
+        return ((CommentedNode.Group) group.part()).entries();
     }
 
     private static Map<Integer, Noted> elementsAt(Map<Integer, Noted> variants, int at) {

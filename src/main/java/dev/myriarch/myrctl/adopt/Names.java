@@ -2,7 +2,7 @@ package dev.myriarch.myrctl.adopt;
 
 import dev.myriarch.base.GoDuration;
 import dev.myriarch.base.Value;
-import dev.myriarch.myrctl.adopt.Part.Noted;
+import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -44,7 +44,8 @@ final class Names {
         for (String title : TITLES) {
             Set<Value> values = new HashSet<>();
             for (Noted each : variants) {
-                if (each.part() instanceof Part.Group(var entries) && entries.containsKey(title)) {
+                if (each.part() instanceof CommentedNode.Group(var entries)
+                        && entries.containsKey(title)) {
                     values.add(entries.get(title).value());
                 }
             }

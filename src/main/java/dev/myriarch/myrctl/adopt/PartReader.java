@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.adopt;
 
 import dev.myriarch.base.Value;
-import dev.myriarch.myrctl.adopt.Part.Noted;
+import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
 import dev.myriarch.yaml.YamlNode;
 import dev.myriarch.yaml.YamlNode.Style;
 import java.util.ArrayList;
@@ -23,13 +23,13 @@ final class PartReader {
         this.lines = text.lines().toList();
     }
 
-    static Part read(YamlNode document, String text) {
+    static CommentedNode read(YamlNode document, String text) {
         PartReader reader = new PartReader(text);
         reader.markTexts(document);
         return reader.part(document);
     }
 
-    private Part part(YamlNode node) {
+    private CommentedNode part(YamlNode node) {
         return switch (node) {
             case YamlNode.MappingNode map -> {
                 Map<String, Noted> entries = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class PartReader {
                     String beside = beside(line);
                     entries.put(entry.name(), new Noted(above, beside, part(entry.value())));
                 }
-                yield new Part.Group(entries);
+                yield new CommentedNode.Group(entries);
             }
             case YamlNode.SequenceNode list -> {
                 List<Noted> elements = new ArrayList<>();
@@ -51,9 +51,9 @@ final class PartReader {
                     String beside = list.flow() ? "" : beside(line);
                     elements.add(new Noted(above, beside, part(element)));
                 }
-                yield new Part.Items(list.flow(), elements);
+                yield new CommentedNode.Items(list.flow(), elements);
             }
-            case YamlNode.ScalarNode scalar -> new Part.Leaf(scalar.value());
+            case YamlNode.ScalarNode scalar -> new CommentedNode.Leaf(scalar.value());
         };
     }
 

@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.adopt;
 
 import dev.myriarch.base.Value;
-import dev.myriarch.myrctl.adopt.Part.Noted;
+import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
 import dev.myriarch.template.Template;
 import dev.myriarch.yaml.CanonicalYaml;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ final class PartWriter {
     }
 
     /** Lines of a configuration in a blueprint. */
-    static List<String> configuration(Part.Group group) {
+    static List<String> configuration(CommentedNode.Group group) {
         return new PartWriter(true).group(group);
     }
 
@@ -43,14 +43,17 @@ final class PartWriter {
         return lines.stream().map(line -> line.isEmpty() ? line : indent + line).toList();
     }
 
-    private static Part of(Value value) {
+    private static CommentedNode of(Value value) {
         return value instanceof Value.Sequence(var elements)
-                ? new Part.Items(
-                        true, elements.stream().map(each -> Noted.of(new Part.Leaf(each))).toList())
-                : new Part.Leaf(value);
+                ? new CommentedNode.Items(
+                        true,
+                        elements.stream()
+                                .map(each -> Noted.of(new CommentedNode.Leaf(each)))
+                                .toList())
+                : new CommentedNode.Leaf(value);
     }
 
-    private List<String> group(Part.Group group) {
+    private List<String> group(CommentedNode.Group group) {
         List<String> lines = new ArrayList<>();
         group.entries()
                 .forEach((key, each) -> {
@@ -63,14 +66,15 @@ final class PartWriter {
     private List<String> entry(String key, Noted noted) {
         String name = key(key);
         return switch (noted.part()) {
-            case Part.Group(Map<String, Noted> entries) when entries.isEmpty() ->
+            case CommentedNode.Group(Map<String, Noted> entries) when entries.isEmpty() ->
                     line(name + " {}", noted);
-            case Part.Group group -> below(line(name, noted), group(group));
-            case Part.Items items when isShort(items) -> line(name + " " + flow(items), noted);
-            case Part.Items items -> below(line(name, noted), list(items));
-            case Part.Leaf(Value.Null _) -> line(name, noted);
-            case Part.Leaf(Value value) -> scalar(name, value, noted);
-            case Part.Use(String parameter) -> line(name + " " + use(parameter), noted);
+            case CommentedNode.Group group -> below(line(name, noted), group(group));
+            case CommentedNode.Items items when isShort(items) ->
+                    line(name + " " + flow(items), noted);
+            case CommentedNode.Items items -> below(line(name, noted), list(items));
+            case CommentedNode.Leaf(Value.Null _) -> line(name, noted);
+            case CommentedNode.Leaf(Value value) -> scalar(name, value, noted);
+            case CommentedNode.Use(String parameter) -> line(name + " " + use(parameter), noted);
         };
     }
 
@@ -91,24 +95,25 @@ final class PartWriter {
         return lines.size() == 1 ? line(lines.getFirst(), noted) : lines;
     }
 
-    private List<String> list(Part.Items items) {
+    private List<String> list(CommentedNode.Items items) {
         List<String> lines = new ArrayList<>();
         for (Noted each : items.elements()) {
             lines.addAll(each.above());
             List<String> element =
                     switch (each.part()) {
-                        case Part.Group(var entries) when entries.isEmpty() -> List.of("{}");
-                        case Part.Group group -> firstWithoutComments(group);
-                        case Part.Items inner when isShort(inner) -> List.of(flow(inner));
-                        case Part.Items inner -> list(inner);
-                        case Part.Leaf(Value value) -> {
+                        case CommentedNode.Group(var entries) when entries.isEmpty() ->
+                                List.of("{}");
+                        case CommentedNode.Group group -> firstWithoutComments(group);
+                        case CommentedNode.Items inner when isShort(inner) -> List.of(flow(inner));
+                        case CommentedNode.Items inner -> list(inner);
+                        case CommentedNode.Leaf(Value value) -> {
                             List<String> text =
                                     yaml(new Value.Sequence(List.of(literal(value)))).stream()
                                             .map(line -> line.isEmpty() ? line : line.substring(2))
                                             .toList();
                             yield text.size() == 1 ? line(text.getFirst(), each) : text;
                         }
-                        case Part.Use(String parameter) -> line(use(parameter), each);
+                        case CommentedNode.Use(String parameter) -> line(use(parameter), each);
                     };
             lines.add("- " + element.getFirst());
             lines.addAll(indented("  ", element.subList(1, element.size())));
@@ -117,7 +122,7 @@ final class PartWriter {
     }
 
     /** The comments above an element are above its first key. */
-    private List<String> firstWithoutComments(Part.Group group) {
+    private List<String> firstWithoutComments(CommentedNode.Group group) {
         Noted first = group.entries().values().iterator().next();
         return group(group).subList(first.above().size(), group(group).size());
     }
@@ -138,7 +143,7 @@ final class PartWriter {
         return line.substring(0, line.length() - 2);
     }
 
-    private static boolean isShort(Part.Items items) {
+    private static boolean isShort(CommentedNode.Items items) {
         return items.elements().isEmpty()
                 || (items.flow()
                         && items.elements().stream().allMatch(PartWriter::isPlain)
@@ -147,12 +152,12 @@ final class PartWriter {
 
     private static boolean isPlain(Noted noted) {
         return noted.above().isEmpty()
-                && noted.part() instanceof Part.Leaf(Value value)
+                && noted.part() instanceof CommentedNode.Leaf(Value value)
                 && (!(value instanceof Value.Text(String text))
                         || (PLAIN.matcher(text).matches() && yaml(value).getFirst().equals(text)));
     }
 
-    private static String flow(Part.Items items) {
+    private static String flow(CommentedNode.Items items) {
         return items.elements().stream()
                 .map(each -> yaml(each.value()).getFirst())
                 .collect(Collectors.joining(", ", "[", "]"));

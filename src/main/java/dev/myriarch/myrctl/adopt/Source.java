@@ -18,7 +18,8 @@ import java.util.Set;
  * @param name of the fleet that is made of it
  * @param about the comment at its beginning
  */
-public record Source(String file, String name, List<String> about, Part.Group configuration) {
+public record Source(
+        String file, String name, List<String> about, CommentedNode.Group configuration) {
     private static final double SIMILAR = 0.4;
 
     /**
@@ -29,7 +30,7 @@ public record Source(String file, String name, List<String> about, Part.Group co
         if (documents.size() == 1
                 && PartReader.read(
                                 documents.getFirst(), new String(content, StandardCharsets.UTF_8))
-                        instanceof Part.Group configuration) {
+                        instanceof CommentedNode.Group configuration) {
             return new Source(file, name, configuration.about(), configuration.withoutAbout());
         }
         throw new YamlException(
@@ -56,7 +57,7 @@ public record Source(String file, String name, List<String> about, Part.Group co
         configuration
                 .entries()
                 .forEach((section, each) -> {
-                    if (each.part() instanceof Part.Group(var entries)) {
+                    if (each.part() instanceof CommentedNode.Group(var entries)) {
                         entries.keySet().forEach(id -> components.add(section + " " + id));
                     }
                 });

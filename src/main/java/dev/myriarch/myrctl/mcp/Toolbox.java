@@ -5,7 +5,7 @@ import dev.myriarch.base.MyriarchException;
 import dev.myriarch.base.Value;
 import dev.myriarch.json.JsonObject;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.Server;
+import dev.myriarch.myrctl.remote.RestClient;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,13 +17,13 @@ import java.util.Optional;
 public final class Toolbox {
     private static final String PAGE = "20";
 
-    private final Server server;
+    private final RestClient server;
     private final boolean mayAct;
 
     /**
      * @param mayAct whether there are tools that change something
      */
-    public Toolbox(Server server, boolean mayAct) {
+    public Toolbox(RestClient server, boolean mayAct) {
         this.server = server;
         this.mayAct = mayAct;
     }
@@ -111,7 +111,7 @@ public final class Toolbox {
         List<Argument> arguments = tool.arguments();
         given.allowOnly(arguments.stream().map(Argument::name).toArray(String[]::new));
         Map<String, String> path = new LinkedHashMap<>();
-        List<Server.Parameter> query = new ArrayList<>();
+        List<RestClient.Parameter> query = new ArrayList<>();
         Map<String, Value> body = new LinkedHashMap<>();
         for (Argument argument : arguments) {
             String name = argument.name();
@@ -122,12 +122,12 @@ public final class Toolbox {
             value.ifPresent(text -> {
                 switch (argument.place()) {
                     case PATH -> path.put(name, text);
-                    case QUERY -> query.add(new Server.Parameter(name, text));
+                    case QUERY -> query.add(new RestClient.Parameter(name, text));
                     case BODY -> body.put(name, Value.of(text));
                 }
             });
         }
-        Server asked = server.onBehalfOf(assistant);
+        RestClient asked = server.onBehalfOf(assistant);
         return tool.operation().method().equals("GET")
                 ? asked.get(tool.operation(), path, query)
                 : asked.post(tool.operation(), path, new Value.Mapping(body));

@@ -14,7 +14,7 @@ import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
 import dev.myriarch.notify.ChannelState;
 import dev.myriarch.notify.Notices;
-import dev.myriarch.notify.io.Channel;
+import dev.myriarch.notify.io.NotificationChannel;
 import dev.myriarch.notify.io.Notifier;
 import java.net.URI;
 import java.time.InstantSource;
@@ -62,7 +62,7 @@ public final class ChannelHandlers {
                         .toValue());
     }
 
-    private ChannelInfoDto channel(Channel channel) {
+    private ChannelInfoDto channel(NotificationChannel channel) {
         Optional<ChannelState> state = states.find(channel.name());
         return new ChannelInfoDto(
                 channel.name(),
@@ -79,7 +79,7 @@ public final class ChannelHandlers {
     }
 
     /** Scheme and host: the rest lets anybody write to the channel. */
-    private static String target(Channel channel) {
+    private static String target(NotificationChannel channel) {
         try {
             URI url = URI.create(channel.url().get().reveal());
             return url.getScheme() + "://" + url.getHost();

@@ -6,10 +6,10 @@ import dev.myriarch.base.WebhookSignature;
 import dev.myriarch.json.Json;
 import dev.myriarch.notify.MessageBodies;
 import dev.myriarch.notify.Notification;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.outbound.OutboundException;
+import dev.myriarch.outbound.OutboundResponse;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -49,17 +49,17 @@ final class ChannelSender {
         this.clock = clock;
     }
 
-    Result send(Channel channel, Notification notification) {
+    Result send(NotificationChannel channel, Notification notification) {
         try {
             URI address = URI.create(channel.url().get().reveal());
             byte[] body =
                     Json.write(MessageBodies.of(channel.form(), notification, publicUrl))
                             .getBytes(StandardCharsets.UTF_8);
-            HttpAnswer answer =
+            OutboundResponse response =
                     http.send(
                             HttpCall.post(
                                     address, headers(channel, notification, body), body, limits));
-            return result(answer);
+            return result(response);
         } catch (OutboundException e) {
             return new Result.Failed(e.getMessage(), e.kind() == OutboundException.Kind.REFUSED);
         } catch (MyriarchException e) {
@@ -69,7 +69,8 @@ final class ChannelSender {
         }
     }
 
-    private Map<String, String> headers(Channel channel, Notification notification, byte[] body) {
+    private Map<String, String> headers(
+            NotificationChannel channel, Notification notification, byte[] body) {
         Map<String, String> headers = new HashMap<>();
         headers.put("Content-Type", "application/json");
         if (channel.form() == MessageBodies.Form.WEBHOOK) {
@@ -94,22 +95,22 @@ final class ChannelSender {
         return headers;
     }
 
-    private static Result result(HttpAnswer answer) {
-        String text = "the receiver answered %d%s".formatted(answer.status(), word(answer));
-        if (answer.status() / 100 == 2) {
+    private static Result result(OutboundResponse response) {
+        String text = "the receiver answered %d%s".formatted(response.status(), word(response));
+        if (response.status() / 100 == 2) {
             return new Result.Taken(text);
         }
         boolean isTemporary =
-                answer.status() == 408 || answer.status() == 429 || answer.status() >= 500;
+                response.status() == 408 || response.status() == 429 || response.status() >= 500;
         return new Result.Failed(text, !isTemporary);
     }
 
     /** Slack says in one word what is wrong; longer texts could be anything. */
-    private static String word(HttpAnswer answer) {
-        if (answer.body().length > 60) {
+    private static String word(OutboundResponse response) {
+        if (response.body().length > 60) {
             return "";
         }
-        String text = new String(answer.body(), StandardCharsets.UTF_8).strip();
+        String text = new String(response.body(), StandardCharsets.UTF_8).strip();
         return text.matches("[a-z_]{2,60}") ? " " + text : "";
     }
 }

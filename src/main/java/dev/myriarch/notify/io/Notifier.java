@@ -39,7 +39,7 @@ public final class Notifier implements AutoCloseable {
     /** More than this at once would be a flood that nobody reads. */
     private static final int MOST_AT_ONCE = 200;
 
-    private final List<Channel> channels;
+    private final List<NotificationChannel> channels;
     private final ChannelSender sender;
     private final KeyValueStore marks;
     private final ChannelState.Store states;
@@ -74,7 +74,7 @@ public final class Notifier implements AutoCloseable {
     public record Memory(KeyValueStore marks, ChannelState.Store states) {}
 
     public Notifier(
-            List<Channel> channels,
+            List<NotificationChannel> channels,
             HttpCaller http,
             URI publicUrl,
             Memory memory,
@@ -102,7 +102,7 @@ public final class Notifier implements AutoCloseable {
      *     was taken, or leaves it to another one
      */
     public void send(Notification notification, Runnable over) {
-        List<Channel> wanting =
+        List<NotificationChannel> wanting =
                 channels.stream()
                         .filter(channel -> channel.route().takes(notification.event()))
                         .toList();
@@ -135,7 +135,7 @@ public final class Notifier implements AutoCloseable {
     }
 
     /** Whether it was said, now or before, or all attempts failed. */
-    private boolean sendOnce(Notification notification, List<Channel> wanting) {
+    private boolean sendOnce(Notification notification, List<NotificationChannel> wanting) {
         String mark = mark(notification);
         if (marks.find("notify/sent/" + mark).isPresent()) {
             return true;
@@ -171,7 +171,7 @@ public final class Notifier implements AutoCloseable {
     }
 
     /** Whether the receiver took it. */
-    private boolean deliver(Channel channel, Notification notification) {
+    private boolean deliver(NotificationChannel channel, Notification notification) {
         Duration wait = patience.pause();
         Result result = sender.send(channel, notification);
         for (int attempt = 1;
@@ -190,7 +190,7 @@ public final class Notifier implements AutoCloseable {
         return result instanceof Result.Taken;
     }
 
-    private void note(Channel channel, Notification notification, Result result) {
+    private void note(NotificationChannel channel, Notification notification, Result result) {
         Optional<String> problem =
                 result instanceof Result.Failed failed
                         ? Optional.of(failed.reason())
@@ -219,7 +219,7 @@ public final class Notifier implements AutoCloseable {
      * @throws MyriarchException when there is no such channel, or when it did not take the message
      */
     public String test(String name, Notification notification) {
-        Channel channel =
+        NotificationChannel channel =
                 channels.stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst()
@@ -236,7 +236,7 @@ public final class Notifier implements AutoCloseable {
         };
     }
 
-    public List<Channel> channels() {
+    public List<NotificationChannel> channels() {
         return channels;
     }
 

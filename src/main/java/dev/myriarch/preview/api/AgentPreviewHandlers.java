@@ -1,7 +1,7 @@
 package dev.myriarch.preview.api;
 
 import dev.myriarch.agent.Agent;
-import dev.myriarch.assignment.SupposedAgent;
+import dev.myriarch.assignment.HypotheticalAgent;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.base.ErrorCode;
 import dev.myriarch.base.MyriarchException;
@@ -27,7 +27,7 @@ import dev.myriarch.gitops.api.VisibleBlueprints;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
-import dev.myriarch.preview.RenderingTurns;
+import dev.myriarch.preview.RenderLimiter;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class AgentPreviewHandlers {
-    private final RenderingTurns turns;
+    private final RenderLimiter limiter;
     private final Supplier<Optional<Snapshot>> active;
     private final Function<AgentId, Optional<Agent>> agents;
     private final Suppositions suppositions;
@@ -55,7 +55,7 @@ public final class AgentPreviewHandlers {
          * @param agent the one that exists, if any
          * @param attributes in place of what it reports
          */
-        SupposedAgent suppose(
+        HypotheticalAgent suppose(
                 Snapshot revision, Optional<Agent> agent, Map<String, String> attributes);
     }
 
@@ -67,12 +67,12 @@ public final class AgentPreviewHandlers {
             Function<AgentId, Optional<Agent>> agents,
             Suppositions suppositions,
             RenderingBodies bodies,
-            RenderingTurns turns) {
+            RenderLimiter limiter) {
         this.active = active;
         this.agents = agents;
         this.suppositions = suppositions;
         this.bodies = bodies;
-        this.turns = turns;
+        this.limiter = limiter;
     }
 
     public Map<Operation, ApiHandler> handlers() {
@@ -84,7 +84,7 @@ public final class AgentPreviewHandlers {
         MatchFleetsRequestDto asked = MatchFleetsRequestDto.read(request.json());
         Snapshot snapshot = snapshot();
         FleetScope scope = request.required(Principal.class).fleets();
-        SupposedAgent agent = agent(snapshot, scope, asked.agentId(), asked.attributes());
+        HypotheticalAgent agent = agent(snapshot, scope, asked.agentId(), asked.attributes());
         Map<String, String> view = agent.context().attributes();
         List<Fleet> fleets = agent.assignable() ? snapshot.fleets() : List.of();
         FleetMatcher.Match match = FleetMatcher.match(fleets, view);
@@ -137,11 +137,11 @@ public final class AgentPreviewHandlers {
                             ? snapshot.blueprints().all().stream().map(Blueprint::name).toList()
                             : List.of());
         }
-        SupposedAgent agent = agent(snapshot, scope, asked.agentId(), asked.attributes());
+        HypotheticalAgent agent = agent(snapshot, scope, asked.agentId(), asked.attributes());
         Optional<Fleet> fleet = fleet(snapshot, scope, name, asked, agent);
         AgentContext context =
                 asked.validate().orElse(true) ? agent.context() : unchecked(agent.context());
-        return turns.take(isOver -> {
+        return limiter.take(isOver -> {
             Explanation rendering =
                     snapshot.preview(name, fleet, context, overrides(asked), isOver);
             return ApiResponse.json(bodies.rendering(name, fleet, rendering).toValue());
@@ -154,7 +154,7 @@ public final class AgentPreviewHandlers {
             FleetScope scope,
             String blueprint,
             RenderRequestDto asked,
-            SupposedAgent agent) {
+            HypotheticalAgent agent) {
         List<Fleet> visible =
                 snapshot.fleets().stream().filter(fleet -> scope.sees(fleet.name())).toList();
         if (asked.fleet().isPresent()) {
@@ -201,7 +201,7 @@ public final class AgentPreviewHandlers {
      * A caller who is limited to fleets may only preview their agents unchanged: with other
      * attributes the inventory would reveal hosts of other fleets.
      */
-    private SupposedAgent agent(
+    private HypotheticalAgent agent(
             Snapshot snapshot,
             FleetScope scope,
             Optional<UUID> id,

@@ -13,7 +13,7 @@ import dev.myriarch.gitops.RepositorySource.Fetch;
 import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.gitops.SnapshotValidator;
 import dev.myriarch.gitops.io.RepositoryLimits;
-import dev.myriarch.gitops.io.SentFiles;
+import dev.myriarch.gitops.io.UploadedFiles;
 import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
@@ -146,6 +146,6 @@ public final class PlanHandlers {
                                         file.path(),
                                         file.content().getBytes(StandardCharsets.UTF_8)))
                         .toList();
-        return SentFiles.read(files, RepositoryLimits.DEFAULT, now);
+        return UploadedFiles.read(files, RepositoryLimits.DEFAULT, now);
     }
 }

@@ -11,7 +11,7 @@ import dev.myriarch.gen.ReleaseSummaryDto;
 import dev.myriarch.release.ChangeImpact;
 import dev.myriarch.release.ChangeImpact.Impact;
 import dev.myriarch.release.ChangeImpact.Use;
-import dev.myriarch.release.ChangePlaces;
+import dev.myriarch.release.ComponentLocator;
 import dev.myriarch.release.Release;
 import dev.myriarch.release.Release.Change;
 import dev.myriarch.release.Release.ChangeKind;
@@ -31,9 +31,9 @@ final class ReleaseBodies {
     /** What a change meets in the fleets, looked up for several releases at once. */
     static final class Impacts {
         private final Map<Change, Impact> impacts;
-        private final Map<Use, ChangePlaces.Place> places;
+        private final Map<Use, ComponentLocator.Place> places;
 
-        Impacts(List<Release> releases, ChangeImpact fleets, ChangePlaces finder) {
+        Impacts(List<Release> releases, ChangeImpact fleets, ComponentLocator finder) {
             impacts =
                     releases.stream()
                             .flatMap(release -> release.changes().stream())
@@ -78,13 +78,13 @@ final class ReleaseBodies {
         }
 
         private ComponentUseDto use(Use use) {
-            Optional<ChangePlaces.Place> place = Optional.ofNullable(places.get(use));
+            Optional<ComponentLocator.Place> place = Optional.ofNullable(places.get(use));
             return new ComponentUseDto(
                     use.fleet(),
                     use.component(),
                     use.agents(),
-                    place.map(ChangePlaces.Place::file),
-                    place.map(ChangePlaces.Place::line));
+                    place.map(ComponentLocator.Place::file),
+                    place.map(ComponentLocator.Place::line));
         }
     }
 

@@ -25,7 +25,7 @@ import dev.myriarch.http.ApiHandler;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
 import dev.myriarch.release.ChangeImpact;
-import dev.myriarch.release.ChangePlaces;
+import dev.myriarch.release.ComponentLocator;
 import dev.myriarch.release.Release;
 import dev.myriarch.release.Release.ChangeKind;
 import dev.myriarch.release.ReleaseStore;
@@ -76,7 +76,7 @@ public final class ReleaseHandlers {
     /** Facts about the fleets that releases are compared with. */
     public record Fleets(
             ChangeImpact.Groups groups,
-            ChangePlaces places,
+            ComponentLocator places,
             BiFunction<Release, FleetScope, Behind> behind) {}
 
     public ReleaseHandlers(

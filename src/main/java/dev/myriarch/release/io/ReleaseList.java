@@ -1,11 +1,10 @@
 package dev.myriarch.release.io;
 
 import dev.myriarch.base.Value;
-import dev.myriarch.json.JsonException;
 import dev.myriarch.json.JsonItems;
 import dev.myriarch.json.JsonLimits;
 import dev.myriarch.json.JsonObject;
-import dev.myriarch.release.Published;
+import dev.myriarch.release.PublishedRelease;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.DateTimeException;
@@ -37,15 +36,15 @@ final class ReleaseList {
     /**
      * The releases that count: no drafts, no nightly builds, no other tools.
      *
-     * @throws JsonException when it is no such list
+     * @throws dev.myriarch.json.JsonException when it is no such list
      */
-    static List<Published> read(InputStream in) throws IOException {
+    static List<PublishedRelease> read(InputStream in) throws IOException {
         JsonItems items = new JsonItems(in, FIELDS, RELEASE);
-        List<Published> releases = new ArrayList<>();
+        List<PublishedRelease> releases = new ArrayList<>();
         for (Optional<Value> next = items.next(); next.isPresent(); next = items.next()) {
             JsonObject release = JsonObject.ofStored(next.get(), "a release");
             if (!release.optionalFlag("draft").orElse(false)) {
-                Published.Tag.parse(release.text("tag_name"))
+                PublishedRelease.Tag.parse(release.text("tag_name"))
                         .flatMap(tag -> published(tag, release))
                         .ifPresent(releases::add);
             }
@@ -54,10 +53,11 @@ final class ReleaseList {
     }
 
     /** Empty while it has no date, as drafts have none. */
-    private static Optional<Published> published(Published.Tag tag, JsonObject release) {
+    private static Optional<PublishedRelease> published(
+            PublishedRelease.Tag tag, JsonObject release) {
         return release.optionalText("published_at")
                 .map(time ->
-                        new Published(
+                        new PublishedRelease(
                                 tag,
                                 release.optionalFlag("prerelease").orElse(false),
                                 instant(release, time),
@@ -75,8 +75,8 @@ final class ReleaseList {
         }
     }
 
-    private static Published.File file(JsonObject asset) {
-        return new Published.File(
+    private static PublishedRelease.File file(JsonObject asset) {
+        return new PublishedRelease.File(
                 asset.text("name"),
                 asset.optionalInteger("size", 0, Long.MAX_VALUE).orElse(0),
                 asset.optionalText("browser_download_url").orElse(""));

@@ -2,19 +2,19 @@ package dev.myriarch.release.pg;
 
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.release.Release;
-import dev.myriarch.release.ReleaseNews;
+import dev.myriarch.release.ReleaseAnnouncer;
+import dev.myriarch.system.KeyValueOutbox;
 import dev.myriarch.system.KeyValueStore;
-import dev.myriarch.system.PendingValues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
 /** Releases that people are to be told of. Thread-safe. */
-public final class PendingReleases implements ReleaseNews {
-    private final PendingValues values;
+public final class PendingReleases implements ReleaseAnnouncer {
+    private final KeyValueOutbox values;
 
     public PendingReleases(KeyValueStore values) {
-        this.values = new PendingValues(values, "release/notice/");
+        this.values = new KeyValueOutbox(values, "release/notice/");
     }
 
     /**
@@ -37,7 +37,7 @@ public final class PendingReleases implements ReleaseNews {
         return values.list().stream().map(PendingReleases::read).toList();
     }
 
-    private static Pending read(PendingValues.Pending stored) {
+    private static Pending read(KeyValueOutbox.Pending stored) {
         return new Pending(
                 stored.key(),
                 stored.texts().text("distribution"),

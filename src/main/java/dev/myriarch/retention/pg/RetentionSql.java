@@ -1,6 +1,6 @@
 package dev.myriarch.retention.pg;
 
-import dev.myriarch.retention.Kept;
+import dev.myriarch.retention.RetainedData;
 
 /** The statements of {@link RetentionStorePg}. Each has the parameters (before, limit) at least. */
 final class RetentionSql {
@@ -110,8 +110,8 @@ final class RetentionSql {
 
     private RetentionSql() {}
 
-    static String delete(Kept kept) {
-        return switch (kept) {
+    static String delete(RetainedData data) {
+        return switch (data) {
             case AGENT_EVENTS -> AGENT_EVENTS;
             case AUDIT_EVENTS -> AUDIT_EVENTS;
             case FINISHED_ROLLOUTS -> FINISHED_ROLLOUTS;
@@ -120,13 +120,13 @@ final class RetentionSql {
             case RENDERED_CONFIGS -> DELETE_RENDERED;
             case EFFECTIVE_CONFIGS -> deleteContent("effective_configs", EFFECTIVE_REFERENCES);
             case COMPONENT_SETS -> deleteContent("component_sets", COMPONENT_REFERENCES);
-            case OFFLINE_AGENTS -> throw notContent(kept);
+            case OFFLINE_AGENTS -> throw notContent(data);
         };
     }
 
     /** Parameters: now, noted before, limit. */
-    static String noteUse(Kept kept) {
-        return switch (kept) {
+    static String noteUse(RetainedData data) {
+        return switch (data) {
             case RENDERED_CONFIGS -> NOTE_RENDERED;
             case EFFECTIVE_CONFIGS -> noteUse("effective_configs", EFFECTIVE_REFERENCES);
             case COMPONENT_SETS -> noteUse("component_sets", COMPONENT_REFERENCES);
@@ -136,7 +136,7 @@ final class RetentionSql {
                     GITOPS_SYNCS,
                     OFFLINE_AGENTS,
                     EXPIRED_KEYS ->
-                    throw notContent(kept);
+                    throw notContent(data);
         };
     }
 
@@ -163,7 +163,7 @@ final class RetentionSql {
                 .formatted(table, references);
     }
 
-    private static IllegalArgumentException notContent(Kept kept) {
-        return new IllegalArgumentException("not for " + kept.text());
+    private static IllegalArgumentException notContent(RetainedData data) {
+        return new IllegalArgumentException("not for " + data.text());
     }
 }

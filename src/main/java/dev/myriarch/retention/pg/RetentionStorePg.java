@@ -2,7 +2,7 @@ package dev.myriarch.retention.pg;
 
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
-import dev.myriarch.retention.Kept;
+import dev.myriarch.retention.RetainedData;
 import dev.myriarch.retention.RetentionStore;
 import java.time.Instant;
 import java.util.List;
@@ -16,9 +16,9 @@ public final class RetentionStorePg implements RetentionStore {
     }
 
     @Override
-    public int delete(Kept kept, Instant before, int limit) {
+    public int delete(RetainedData data, Instant before, int limit) {
         return jdbc.update(
-                RetentionSql.delete(kept), parameters -> parameters.instant(before).integer(limit));
+                RetentionSql.delete(data), parameters -> parameters.instant(before).integer(limit));
     }
 
     @Override
@@ -30,9 +30,9 @@ public final class RetentionStorePg implements RetentionStore {
     }
 
     @Override
-    public int noteUse(Kept kept, Instant notedBefore, Instant now, int limit) {
+    public int noteUse(RetainedData data, Instant notedBefore, Instant now, int limit) {
         return jdbc.update(
-                RetentionSql.noteUse(kept),
+                RetentionSql.noteUse(data),
                 parameters -> parameters.instant(now).instant(notedBefore).integer(limit));
     }
 }

@@ -9,7 +9,7 @@ import dev.myriarch.gitops.RolloutPolicy.Question;
 import dev.myriarch.gitops.RolloutPolicy.WaveCheck;
 import dev.myriarch.rollout.CheckSample;
 import dev.myriarch.rollout.CheckState;
-import dev.myriarch.rollout.CheckWords;
+import dev.myriarch.rollout.CheckTexts;
 import dev.myriarch.rollout.Rollout;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +50,7 @@ final class CheckBodies {
                 state.filter(each -> isLive || each.standing() != CheckState.Standing.CHECKING)
                         .map(each -> each.standing().text())
                         .orElse("pending"),
-                CheckWords.condition(check),
+                CheckTexts.condition(check),
                 condition.map(each -> each.subject().text()),
                 condition.map(each -> each.comparison().text()),
                 condition.map(each -> each.threshold().doubleValue()),
@@ -61,7 +61,7 @@ final class CheckBodies {
                 state.flatMap(CheckState::before),
                 open.map(CheckState::nextAt),
                 open.map(each -> each.timeoutAt(check)),
-                state.map(each -> CheckWords.progress(check, each, open.flatMap(_ -> now)))
+                state.map(each -> CheckTexts.progress(check, each, open.flatMap(_ -> now)))
                         .orElse("starts when the wave's agents are ready"),
                 state.map(CheckState::samples).orElse(List.of()).stream()
                         .map(CheckBodies::sample)

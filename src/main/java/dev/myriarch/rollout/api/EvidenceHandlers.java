@@ -34,7 +34,8 @@ public final class EvidenceHandlers {
 
     private final RolloutStore rollouts;
     private final Facts facts;
-    private final EvidenceRoom room = new EvidenceRoom(Runtime.getRuntime().maxMemory());
+    private final EvidenceMemoryLimiter memoryLimiter =
+            new EvidenceMemoryLimiter(Runtime.getRuntime().maxMemory());
     private final Supplier<SigningKey> key;
 
     /**
@@ -61,7 +62,7 @@ public final class EvidenceHandlers {
 
     private ApiResponse evidence(ApiRequest request) {
         Rollout rollout = RolloutHandlers.seen(rollouts, request);
-        return room.use(rollout.counts().total(), () -> evidence(rollout));
+        return memoryLimiter.use(rollout.counts().total(), () -> evidence(rollout));
     }
 
     private ApiResponse evidence(Rollout rollout) {

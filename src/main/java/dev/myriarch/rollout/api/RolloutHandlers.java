@@ -23,8 +23,9 @@ import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
 import dev.myriarch.http.ListFile;
 import dev.myriarch.http.ListFormat;
+import dev.myriarch.rollout.ActionPrecondition;
 import dev.myriarch.rollout.EngineEvent.Requested;
-import dev.myriarch.rollout.Estimates;
+import dev.myriarch.rollout.EstimateCache;
 import dev.myriarch.rollout.OperatorAction;
 import dev.myriarch.rollout.Person;
 import dev.myriarch.rollout.Rollout;
@@ -41,7 +42,6 @@ import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.RolloutViews;
 import dev.myriarch.rollout.RolloutWaiting;
-import dev.myriarch.rollout.Seen;
 import dev.myriarch.rollout.Waiting;
 import java.io.IOException;
 import java.time.Instant;
@@ -59,7 +59,7 @@ import java.util.stream.Collectors;
 public final class RolloutHandlers {
     private final RolloutStore rollouts;
     private final RolloutViews views;
-    private final Estimates estimates;
+    private final EstimateCache estimates;
     private final Supplier<RolloutView.Surroundings> surroundings;
     private final InstantSource clock;
     private final RolloutChanges changes;
@@ -69,7 +69,7 @@ public final class RolloutHandlers {
     /** Does what operators ask for, as {@link dev.myriarch.rollout.RolloutRunner#act} says. */
     @FunctionalInterface
     public interface Actor {
-        Rollout act(RolloutId id, Requested request, Seen seen);
+        Rollout act(RolloutId id, Requested request, ActionPrecondition precondition);
     }
 
     /**
@@ -85,7 +85,7 @@ public final class RolloutHandlers {
             Function<Set<String>, Map<String, String>> names) {
         this.rollouts = rollouts;
         this.views = views;
-        this.estimates = new Estimates(views, rollouts);
+        this.estimates = new EstimateCache(views, rollouts);
         this.surroundings = surroundings;
         this.clock = clock;
         this.changes = changes;
@@ -158,24 +158,30 @@ public final class RolloutHandlers {
             RolloutActionRequestDto body =
                     RolloutActionRequestDto.read(
                             request.body().length == 0 ? Value.emptyMapping() : request.json());
-            Seen seen = new Seen(body.expectedStatus().map(RolloutStatus::of), Optional.empty());
-            return act(request, action, body.reason(), seen);
+            ActionPrecondition precondition =
+                    new ActionPrecondition(
+                            body.expectedStatus().map(RolloutStatus::of), Optional.empty());
+            return act(request, action, body.reason(), precondition);
         };
     }
 
     private ApiResponse approve(ApiRequest request) throws IOException {
         RolloutApprovalDto body = RolloutApprovalDto.read(request.json());
-        Seen seen =
-                new Seen(body.expectedStatus().map(RolloutStatus::of), Optional.of(body.wave()));
-        return act(request, OperatorAction.APPROVE, body.reason(), seen);
+        ActionPrecondition precondition =
+                new ActionPrecondition(
+                        body.expectedStatus().map(RolloutStatus::of), Optional.of(body.wave()));
+        return act(request, OperatorAction.APPROVE, body.reason(), precondition);
     }
 
     private ApiResponse act(
-            ApiRequest request, OperatorAction action, Optional<String> reason, Seen seen) {
+            ApiRequest request,
+            OperatorAction action,
+            Optional<String> reason,
+            ActionPrecondition precondition) {
         requireChange(request);
         Person person = person(request);
         Requested requested = new Requested(action, person, reason.orElse("").strip());
-        return rollout(actor.act(id(request), requested, seen).id(), person);
+        return rollout(actor.act(id(request), requested, precondition).id(), person);
     }
 
     private static Person person(ApiRequest request) {

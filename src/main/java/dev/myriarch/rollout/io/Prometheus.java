@@ -5,9 +5,9 @@ import dev.myriarch.base.Value;
 import dev.myriarch.gitops.RolloutPolicy.PrometheusServer;
 import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonException;
-import dev.myriarch.outbound.HttpAnswer;
 import dev.myriarch.outbound.HttpCall;
 import dev.myriarch.outbound.OutboundException;
+import dev.myriarch.outbound.OutboundResponse;
 import dev.myriarch.rollout.CheckReply;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -36,7 +36,7 @@ public final class Prometheus {
     /** Makes a call as {@code outbound} allows it. */
     @FunctionalInterface
     public interface Sender {
-        HttpAnswer send(HttpCall call) throws OutboundException;
+        OutboundResponse send(HttpCall call) throws OutboundException;
     }
 
     /**
@@ -68,12 +68,12 @@ public final class Prometheus {
                         form.getBytes(StandardCharsets.UTF_8),
                         new HttpCall.Limits(limit, MOST_BYTES, 0));
         try {
-            HttpAnswer answer = sender.send(call);
-            return repeats(answer, secret)
+            OutboundResponse response = sender.send(call);
+            return repeats(response, secret)
                     ? new CheckReply.Trouble(
                             "%s returned %d with the secret in the body, so the response is not shown"
-                                    .formatted(address.getHost(), answer.status()))
-                    : read(address.getHost(), answer);
+                                    .formatted(address.getHost(), response.status()))
+                    : read(address.getHost(), response);
         } catch (OutboundException e) {
             return new CheckReply.Trouble(
                     e.kind() == OutboundException.Kind.TOO_LARGE
@@ -85,10 +85,10 @@ public final class Prometheus {
     /**
      * Whether the answer echoes our credential. Answers are shown to users, who must not see it.
      */
-    private static boolean repeats(HttpAnswer answer, Optional<Secret> secret) {
+    private static boolean repeats(OutboundResponse response, Optional<Secret> secret) {
         return secret.map(Secret::reveal)
                 .filter(text -> !text.isBlank())
-                .filter(new String(answer.body(), StandardCharsets.UTF_8)::contains)
+                .filter(new String(response.body(), StandardCharsets.UTF_8)::contains)
                 .isPresent();
     }
 
@@ -113,21 +113,21 @@ public final class Prometheus {
                 .orElse("Bearer " + secret);
     }
 
-    private static CheckReply read(String host, HttpAnswer answer) {
+    private static CheckReply read(String host, OutboundResponse response) {
         Value body = Value.ofNull();
         try {
-            body = Json.read(answer.body());
+            body = Json.read(response.body());
         } catch (JsonException e) {
-            if (answer.status() == 200) {
+            if (response.status() == 200) {
                 return new CheckReply.Trouble(
                         "%s did not return a Prometheus response".formatted(host));
             }
         }
-        if (answer.status() != 200) {
+        if (response.status() != 200) {
             String told = text(body.at("error"));
             return new CheckReply.Trouble(
                     "%s answered %d%s"
-                            .formatted(host, answer.status(), told.isEmpty() ? "" : ": " + told));
+                            .formatted(host, response.status(), told.isEmpty() ? "" : ": " + told));
         }
         Optional<String> gap = gap(body);
         if (gap.isPresent()) {

@@ -31,15 +31,15 @@ final class CandidateReader {
 
     List<Candidate> read(String fleet, RolloutKind kind, List<AgentId> agents) {
         List<Candidate> candidates = new ArrayList<>();
-        for (List<AgentId> piece : Pieces.of(agents)) {
-            SharedValues shared = new SharedValues();
+        for (List<AgentId> piece : StatementBatches.of(agents)) {
+            ValueInterner interner = new ValueInterner();
             List<Found> found =
                     database.list(
                             ViewSql.THESE,
                             parameters ->
                                     AgentViewRow.bind(parameters, policy)
                                             .uuids(piece.stream().map(AgentId::uuid).toList()),
-                            row -> found(row, shared));
+                            row -> found(row, interner));
             Map<AgentId, LatestTarget> latest =
                     new RolloutStorePg(database).latestTargets(fleet, kind, piece);
             for (Found each : found) {
@@ -56,11 +56,11 @@ final class CandidateReader {
 
     private record Found(AgentView agent, String hostName, Map<String, String> attributes) {}
 
-    private Found found(Row row, SharedValues shared) {
+    private Found found(Row row, ValueInterner interner) {
         return new Found(
-                shared.agent(AgentViewRow.read(row, Optional.empty()).orElseThrow()),
+                interner.agent(AgentViewRow.read(row, Optional.empty()).orElseThrow()),
                 row.text("host_name"),
-                selectedKeys.isEmpty() ? Map.of() : shared.of(selectedAttributes(row)));
+                selectedKeys.isEmpty() ? Map.of() : interner.of(selectedAttributes(row)));
     }
 
     private Map<String, String> selectedAttributes(Row row) {

@@ -109,7 +109,7 @@ final class CheckSql {
 
     static boolean noteBefore(Jdbc jdbc, RolloutId rollout, int wave) {
         Jdbc.Binder ofWave = parameters -> parameters.uuid(rollout.uuid()).integer(wave);
-        Pieces.updateTargets(jdbc, rollout, NOTE_ERRORS, ofWave);
+        StatementBatches.updateTargets(jdbc, rollout, NOTE_ERRORS, ofWave);
         return jdbc.update(DRAW_HOSTS, ofWave) == 1;
     }
 }

@@ -10,7 +10,7 @@ import dev.myriarch.db.DatabaseException;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.ConfigHash;
 import dev.myriarch.rollout.Change;
-import dev.myriarch.rollout.CheckWords;
+import dev.myriarch.rollout.CheckTexts;
 import dev.myriarch.rollout.Decision;
 import dev.myriarch.rollout.DecisionStore;
 import dev.myriarch.rollout.Effect;
@@ -87,7 +87,7 @@ public final class DecisionStorePg implements DecisionStore {
             return database.inTransaction(transaction -> {
                 for (Change change : decision.changes()) {
                     if (!write(transaction, change, actor, now)) {
-                        throw new MissedException();
+                        throw new StaleWriteException();
                     }
                 }
                 offer(transaction, decision.changes(), now);
@@ -95,7 +95,7 @@ public final class DecisionStorePg implements DecisionStore {
                 records.forEach(audit.apply(transaction)::record);
                 return true;
             });
-        } catch (MissedException _) {
+        } catch (StaleWriteException _) {
             return false;
         } catch (DatabaseException e) {
             // A rollout was to be live again, and by now its fleet has another live one.
@@ -158,14 +158,14 @@ public final class DecisionStorePg implements DecisionStore {
                 .filter(RolloutChange.AddEvent.class::isInstance)
                 .map(each -> ((RolloutChange.AddEvent) each).event())
                 .filter(event ->
-                        event.type().equals(CheckWords.PASSED)
-                                || event.type().equals(CheckWords.FAILED))
+                        event.type().equals(CheckTexts.PASSED)
+                                || event.type().equals(CheckTexts.FAILED))
                 .map(event ->
                         AuditAction.CHECK_WAVE.event(
                                 now,
                                 actor,
                                 of.rollout().toString(),
-                                event.type().equals(CheckWords.PASSED),
+                                event.type().equals(CheckTexts.PASSED),
                                 event.details()))
                 .toList();
     }
@@ -183,9 +183,9 @@ public final class DecisionStorePg implements DecisionStore {
         List<UUID> ids = offers.stream().map(offer -> offer.agent().uuid()).toList();
         List<UUID> _ =
                 transaction.list(LOCK, parameters -> parameters.uuids(ids), row -> row.uuid("id"));
-        for (List<Change.OfferConfig> piece : Pieces.of(offers)) {
+        for (List<Change.OfferConfig> piece : StatementBatches.of(offers)) {
             if (transaction.update(OFFER, binder(piece, now)) != piece.size()) {
-                throw new MissedException();
+                throw new StaleWriteException();
             }
         }
     }

@@ -2,8 +2,8 @@ package dev.myriarch.rollout.pg;
 
 import dev.myriarch.rollout.Effect;
 import dev.myriarch.rollout.RolloutId;
+import dev.myriarch.system.KeyValueOutbox;
 import dev.myriarch.system.KeyValueStore;
-import dev.myriarch.system.PendingValues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +11,10 @@ import java.util.UUID;
 
 /** What people are to be told of rollouts. Thread-safe. */
 public final class PendingNotices {
-    private final PendingValues values;
+    private final KeyValueOutbox values;
 
     public PendingNotices(KeyValueStore values) {
-        this.values = new PendingValues(values, "rollout/notice/");
+        this.values = new KeyValueOutbox(values, "rollout/notice/");
     }
 
     /**
@@ -37,7 +37,7 @@ public final class PendingNotices {
         return values.list().stream().map(PendingNotices::read).toList();
     }
 
-    private static Pending read(PendingValues.Pending stored) {
+    private static Pending read(KeyValueOutbox.Pending stored) {
         return new Pending(
                 stored.key(),
                 new Effect.Notify(

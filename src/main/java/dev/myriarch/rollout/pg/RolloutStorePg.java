@@ -152,11 +152,11 @@ public final class RolloutStorePg implements RolloutStore {
 
     @Override
     public List<RolloutTarget> outcomes(RolloutId id) {
-        SharedValues shared = new SharedValues();
+        ValueInterner interner = new ValueInterner();
         return database.list(
                 TargetSql.OUTCOMES,
                 parameters -> parameters.uuid(id.uuid()),
-                row -> shared.target(RolloutRows.target(row)));
+                row -> interner.target(RolloutRows.target(row)));
     }
 
     @Override
@@ -209,20 +209,20 @@ public final class RolloutStorePg implements RolloutStore {
             String fleet, RolloutKind kind, Collection<AgentId> agents) {
         List<UUID> ids = agents.stream().map(AgentId::uuid).toList();
         Map<AgentId, LatestTarget> latest = new HashMap<>();
-        SharedValues shared = new SharedValues();
+        ValueInterner interner = new ValueInterner();
         database.list(
                         TargetSql.LATEST,
                         parameters -> parameters.text(fleet).text(kind.text()).uuids(ids),
-                        row -> latest(row, shared))
+                        row -> latest(row, interner))
                 .forEach(each -> latest.put(each.target().agent(), each));
         return latest;
     }
 
-    private static LatestTarget latest(Row row, SharedValues shared) {
+    private static LatestTarget latest(Row row, ValueInterner interner) {
         return new LatestTarget(
-                shared.of(new RolloutId(row.uuid("rollout_id"))),
+                interner.of(new RolloutId(row.uuid("rollout_id"))),
                 RolloutStatus.of(row.text("rollout_status")),
-                shared.target(RolloutRows.target(row)));
+                interner.target(RolloutRows.target(row)));
     }
 
     @Override

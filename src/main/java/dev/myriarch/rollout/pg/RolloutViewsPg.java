@@ -240,7 +240,7 @@ public final class RolloutViewsPg implements RolloutViews {
 
     /** Enough to take updates back: targets without their agents. */
     private RolloutView underWay(Rollout rollout, Set<TargetStatus> statuses, Surroundings around) {
-        SharedValues shared = new SharedValues();
+        ValueInterner interner = new ValueInterner();
         List<TargetView> targets =
                 statuses.isEmpty()
                         ? List.of()
@@ -255,7 +255,7 @@ public final class RolloutViewsPg implements RolloutViews {
                                                                 .toList()),
                                 row ->
                                         new TargetView(
-                                                shared.target(RolloutRows.target(row)),
+                                                interner.target(RolloutRows.target(row)),
                                                 Optional.empty()));
         return RolloutView.of(rollout, targets, replaced(rollout, around));
     }

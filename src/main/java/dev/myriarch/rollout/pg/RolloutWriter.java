@@ -90,7 +90,7 @@ final class RolloutWriter {
 
     /** False when one of them is a target already. */
     boolean addTargets(List<RolloutTarget> targets) {
-        return Pieces.of(targets).stream().allMatch(this::insertTargets);
+        return StatementBatches.of(targets).stream().allMatch(this::insertTargets);
     }
 
     private boolean insertTargets(List<RolloutTarget> targets) {
@@ -164,7 +164,7 @@ final class RolloutWriter {
     private boolean updateTargets(List<RolloutTarget> targets) {
         List<RolloutTarget> all = List.copyOf(targets);
         targets.clear();
-        return Pieces.of(all).stream()
+        return StatementBatches.of(all).stream()
                 .allMatch(piece -> jdbc.update(TargetSql.UPDATE, update(piece)) == piece.size());
     }
 
@@ -189,7 +189,7 @@ final class RolloutWriter {
                     hit(TargetSql.UPDATE, update(List.of(target)));
             case RolloutChange.EndTargets end -> endTargets(end);
             case RolloutChange.RetryTargets(List<AgentId> agents, Instant at) ->
-                    Pieces.of(agents).stream().allMatch(piece -> retry(piece, at));
+                    StatementBatches.of(agents).stream().allMatch(piece -> retry(piece, at));
             case RolloutChange.AddTargets(List<RolloutTarget> targets) -> addTargets(targets);
             case RolloutChange.AddEvent(RolloutEvent event) -> addEvent(event);
         };
@@ -304,7 +304,7 @@ final class RolloutWriter {
 
     /** None is fine too. */
     private boolean endTargets(RolloutChange.EndTargets end) {
-        Pieces.updateTargets(
+        StatementBatches.updateTargets(
                 jdbc,
                 id,
                 TargetSql.END,

@@ -21,10 +21,10 @@ public record Behavior(
     public static final Behavior DEFAULT =
             new Behavior(
                     new Times(
-                            Span.of(Duration.ofSeconds(5)),
-                            Span.of(Duration.ofMillis(20)),
-                            Span.of(Duration.ofMillis(10)),
-                            new Span(Duration.ofSeconds(5), Duration.ofSeconds(20)),
+                            DurationRange.of(Duration.ofSeconds(5)),
+                            DurationRange.of(Duration.ofMillis(20)),
+                            DurationRange.of(Duration.ofMillis(10)),
+                            new DurationRange(Duration.ofSeconds(5), Duration.ofSeconds(20)),
                             Duration.ofSeconds(30)),
                     Failures.NONE,
                     true,
@@ -43,10 +43,10 @@ public record Behavior(
      *     another one
      */
     public record Times(
-            Span configApplyDelay,
-            Span restart,
-            Span startup,
-            Span updaterInstall,
+            DurationRange configApplyDelay,
+            DurationRange restart,
+            DurationRange startup,
+            DurationRange updaterInstall,
             Duration heartbeat) {}
 
     /**

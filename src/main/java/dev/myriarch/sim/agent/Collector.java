@@ -18,13 +18,14 @@ final class Collector {
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     /** When trouble begins that comes after a configuration was applied well. */
-    private static final Span TROUBLE = new Span(Duration.ofSeconds(2), Duration.ofSeconds(20));
+    private static final DurationRange TROUBLE =
+            new DurationRange(Duration.ofSeconds(2), Duration.ofSeconds(20));
 
     private final Host host;
     private final Configurations configurations;
-    private final Dice dice;
+    private final SeededRandom seededRandom;
     private final Supplier<String> version;
-    private final Agenda<Step> agenda = new Agenda<>();
+    private final StepSchedule<Step> schedule = new StepSchedule<>();
 
     /** What is still to be told, of a step that gives several reports. */
     private final Queue<Report> reports = new ArrayDeque<>(2);
@@ -73,11 +74,15 @@ final class Collector {
     /**
      * @param version that runs now
      */
-    Collector(Host host, Configurations configurations, Dice dice, Supplier<String> version) {
+    Collector(
+            Host host,
+            Configurations configurations,
+            SeededRandom seededRandom,
+            Supplier<String> version) {
         this.version = version;
         this.host = host;
         this.configurations = configurations;
-        this.dice = dice;
+        this.seededRandom = seededRandom;
     }
 
     /** What runs, or ran last; empty before the first start, as of every supervisor that starts. */
@@ -86,7 +91,7 @@ final class Collector {
     }
 
     Instant nextAt() {
-        return reports.isEmpty() ? agenda.nextAt() : Instant.MIN;
+        return reports.isEmpty() ? schedule.nextAt() : Instant.MIN;
     }
 
     ComponentHealth health() {
@@ -105,7 +110,7 @@ final class Collector {
     void begin(RemoteConfig remembered, Instant at) {
         if (config.isEmpty()) {
             config = Optional.of(remembered);
-            agenda.add(at, Step.START);
+            schedule.add(at, Step.START);
         }
     }
 
@@ -115,8 +120,8 @@ final class Collector {
         applying = true;
         restart(at);
         // The supervisor has one timer; an older one would judge this configuration too early.
-        agenda.remove(Step.CONFIRM);
-        agenda.add(at.plus(duration(times().configApplyDelay(), "apply")), Step.CONFIRM);
+        schedule.remove(Step.CONFIRM);
+        schedule.add(at.plus(duration(times().configApplyDelay(), "apply")), Step.CONFIRM);
     }
 
     /** Whether it is still to be seen what becomes of the configuration. */
@@ -126,24 +131,24 @@ final class Collector {
 
     /** It is killed. */
     void crash(Instant at) {
-        agenda.add(at, Step.CRASH);
+        schedule.add(at, Step.CRASH);
     }
 
     /** Its memory limiter refuses data for a while. */
     void trouble(Instant at, Duration time) {
-        agenda.add(at, Step.TROUBLE);
-        agenda.add(at.plus(time), Step.RECOVER);
+        schedule.add(at, Step.TROUBLE);
+        schedule.add(at.plus(time), Step.RECOVER);
     }
 
     /** Stops what runs and starts it again. */
     void restart(Instant at) {
         for (Step step : new Step[] {Step.STOP, Step.START, Step.READY, Step.TROUBLE}) {
-            agenda.remove(step);
+            schedule.remove(step);
         }
         if (!applying) {
-            agenda.remove(Step.CONFIRM);
+            schedule.remove(Step.CONFIRM);
         }
-        agenda.add(at, Step.STOP);
+        schedule.add(at, Step.STOP);
     }
 
     /**
@@ -152,7 +157,7 @@ final class Collector {
      */
     Optional<Report> next(Instant now) {
         while (reports.isEmpty()) {
-            Optional<Agenda.Plan<Step>> plan = agenda.next(now);
+            Optional<StepSchedule.Plan<Step>> plan = schedule.next(now);
             if (plan.isEmpty()) {
                 return Optional.empty();
             }
@@ -171,7 +176,7 @@ final class Collector {
             case RECOVER -> recover();
             case CRASH -> {
                 if (!(life instanceof Life.None)) {
-                    agenda.remove(Step.READY);
+                    schedule.remove(Step.READY);
                     crash(FailureTexts.Exit.killed(now), now);
                 }
             }
@@ -189,7 +194,7 @@ final class Collector {
             }
         }
         life = new Life.None("");
-        agenda.add(now.plus(duration(times().restart(), "restart")), Step.START);
+        schedule.add(now.plus(duration(times().restart(), "restart")), Step.START);
     }
 
     private void start(RemoteConfig present, Instant now) {
@@ -201,7 +206,7 @@ final class Collector {
                 reports.add(new Report.Health(health()));
                 effective = Optional.of(runs.effective());
                 reports.add(new Report.Effective());
-                agenda.add(now.plus(duration(times().startup(), "startup")), Step.READY);
+                schedule.add(now.plus(duration(times().startup(), "startup")), Step.READY);
             }
         }
     }
@@ -252,10 +257,10 @@ final class Collector {
         reports.add(new Report.Health(health()));
         if (applying) {
             applying = false;
-            agenda.remove(Step.CONFIRM);
+            schedule.remove(Step.CONFIRM);
             reports.add(new Report.Failed(exit.asStatus()));
         }
-        agenda.add(now.plus(PAUSE), Step.START);
+        schedule.add(now.plus(PAUSE), Step.START);
     }
 
     /** Another one at each start. */
@@ -275,7 +280,7 @@ final class Collector {
         }
         reports.add(new Report.Applied());
         if (happens(failures().unhealthyAfterApply(), "unhealthy")) {
-            agenda.add(now.plus(duration(TROUBLE, "trouble")), Step.TROUBLE);
+            schedule.add(now.plus(duration(TROUBLE, "trouble")), Step.TROUBLE);
         }
     }
 
@@ -303,11 +308,11 @@ final class Collector {
 
     /** Decided by the configuration too: what fails on a host fails there every time. */
     private boolean happens(double rate, String what) {
-        return rate > 0 && dice.roll(host.uid(), subject(what)) < rate;
+        return rate > 0 && seededRandom.roll(host.uid(), subject(what)) < rate;
     }
 
-    private Duration duration(Span span, String what) {
-        return span.at(dice.roll(host.uid(), subject(what)));
+    private Duration duration(DurationRange span, String what) {
+        return span.at(seededRandom.roll(host.uid(), subject(what)));
     }
 
     private String subject(String what) {

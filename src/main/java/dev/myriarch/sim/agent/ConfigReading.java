@@ -27,9 +27,9 @@ final class ConfigReading {
     private static final List<String> ROLES = List.of("receivers", "processors", "exporters");
 
     private final Value.Mapping config;
-    private final Components components;
+    private final ComponentTypes components;
 
-    private ConfigReading(Value.Mapping config, Components components) {
+    private ConfigReading(Value.Mapping config, ComponentTypes components) {
         this.config = config;
         this.components = components;
     }
@@ -37,11 +37,11 @@ final class ConfigReading {
     /**
      * @param strict whether a configuration is refused that a real collector would not start with
      */
-    static Reading read(String body, Components components, boolean strict) {
+    static Reading read(String body, ComponentTypes components, boolean strict) {
         Value whole = Value.emptyMapping();
         try {
             for (YamlNode document : YamlReader.read(body, LIMITS)) {
-                whole = Trees.merge(whole, document.toValue());
+                whole = ConfigTrees.merge(whole, document.toValue());
             }
         } catch (YamlException e) {
             return new Reading.Unreadable(FailureTexts.notYaml(e.line()));
@@ -71,7 +71,7 @@ final class ConfigReading {
     }
 
     private Map<String, Value> pipelines() {
-        return Trees.map(config, "service", "pipelines");
+        return ConfigTrees.map(config, "service", "pipelines");
     }
 
     private List<String> extensions() {
@@ -84,15 +84,15 @@ final class ConfigReading {
 
     /** In the words of a collector; the first one only, as there. */
     private Optional<String> problem() {
-        for (String kind : Components.KINDS) {
-            for (String id : Trees.map(config, kind).keySet()) {
+        for (String kind : ComponentTypes.KINDS) {
+            for (String id : ConfigTrees.map(config, kind).keySet()) {
                 if (!components.has(kind, Defaults.type(id))) {
                     return Optional.of(FailureTexts.unknownType(kind, id, components.of(kind)));
                 }
             }
         }
         for (String id : extensions()) {
-            if (!Trees.map(config, "extensions").containsKey(id)) {
+            if (!ConfigTrees.map(config, "extensions").containsKey(id)) {
                 return Optional.of(
                         FailureTexts.notConfigured("service::extensions", "extension", id));
             }
@@ -113,8 +113,8 @@ final class ConfigReading {
             for (String id : ids) {
                 boolean connector =
                         !role.equals("processors")
-                                && Trees.map(config, "connectors").containsKey(id);
-                if (!connector && !Trees.map(config, role).containsKey(id)) {
+                                && ConfigTrees.map(config, "connectors").containsKey(id);
+                if (!connector && !ConfigTrees.map(config, role).containsKey(id)) {
                     return Optional.of(FailureTexts.notConfigured(place, singular, id));
                 }
             }

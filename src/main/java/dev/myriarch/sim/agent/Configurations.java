@@ -14,14 +14,14 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Configurations {
     private static final int REMEMBERED = 256;
 
-    private final Components components;
+    private final ComponentTypes components;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<ByteString, RemoteConfig> offers = latest();
     private final Map<Key, Reading> readings = latest();
 
     private record Key(ByteString hash, boolean strict) {}
 
-    public Configurations(Components components) {
+    public Configurations(ComponentTypes components) {
         this.components = components;
     }
 
@@ -34,7 +34,7 @@ public final class Configurations {
         };
     }
 
-    Components components() {
+    ComponentTypes components() {
         return components;
     }
 

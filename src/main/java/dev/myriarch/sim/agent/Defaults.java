@@ -49,9 +49,9 @@ final class Defaults {
     /** The configuration as a collector reports it. */
     static Value.Mapping fillIn(Value.Mapping config) {
         Map<String, Value> filled = new LinkedHashMap<>();
-        for (String kind : Components.KINDS) {
+        for (String kind : ComponentTypes.KINDS) {
             Map<String, Value> section = new LinkedHashMap<>();
-            Trees.map(config, kind)
+            ConfigTrees.map(config, kind)
                     .forEach((id, settings) -> section.put(id, component(kind, id, settings)));
             if (kind.equals("extensions")) {
                 // The supervisor adds it to every configuration.
@@ -59,9 +59,9 @@ final class Defaults {
             }
             filled.put(kind, new Value.Mapping(section));
         }
-        Map<String, Value> service = new LinkedHashMap<>(Trees.map(config, "service"));
+        Map<String, Value> service = new LinkedHashMap<>(ConfigTrees.map(config, "service"));
         Map<String, Value> pipelines = new LinkedHashMap<>();
-        Trees.map(config, "service", "pipelines")
+        ConfigTrees.map(config, "service", "pipelines")
                 .forEach((id, pipeline) -> pipelines.put(id, fill(PIPELINE, pipeline)));
         service.put("pipelines", new Value.Mapping(pipelines));
         Value telemetry = service.getOrDefault("telemetry", Value.emptyMapping());
@@ -70,14 +70,14 @@ final class Defaults {
                 spelled(
                         "",
                         fill(
-                                new Value.Mapping(Trees.map(TABLE, "service", "telemetry")),
+                                new Value.Mapping(ConfigTrees.map(TABLE, "service", "telemetry")),
                                 telemetry)));
         filled.put("service", new Value.Mapping(service));
         return new Value.Mapping(filled);
     }
 
     private static Value component(String kind, String id, Value settings) {
-        Value known = new Value.Mapping(Trees.map(TABLE, kind, type(id)));
+        Value known = new Value.Mapping(ConfigTrees.map(TABLE, kind, type(id)));
         return spelled(
                 "", fill(known, settings instanceof Value.Null ? Value.emptyMapping() : settings));
     }

@@ -63,7 +63,7 @@ final class EffectiveText {
 
     /** That of a configuration, with what the supervisor adds. */
     static EffectiveText of(Value.Mapping config) {
-        Value whole = Trees.merge(config, ADDED);
+        Value whole = ConfigTrees.merge(config, ADDED);
         return new EffectiveText(new String(CanonicalYaml.write(whole), StandardCharsets.UTF_8));
     }
 

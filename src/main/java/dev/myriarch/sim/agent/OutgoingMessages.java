@@ -22,7 +22,7 @@ final class OutgoingMessages {
     private long sequence;
     private Duration heartbeat;
     private Instant heartbeatAt = Instant.MAX;
-    private List<Effect> effects = new ArrayList<>(1);
+    private List<SimEffect> effects = new ArrayList<>(1);
 
     OutgoingMessages(UUID uid, long capabilities, Duration heartbeat) {
         this.heartbeat = heartbeat;
@@ -65,7 +65,7 @@ final class OutgoingMessages {
 
     void send(AgentToServer.Builder message, Instant now) {
         effects.add(
-                new Effect.Send(
+                new SimEffect.Send(
                         message.setInstanceUid(uid)
                                 .setSequenceNum(sequence++)
                                 .setCapabilities(capabilities)
@@ -80,16 +80,16 @@ final class OutgoingMessages {
         return step == 0 ? due : Instant.ofEpochMilli(due.toEpochMilli() / step * step);
     }
 
-    void add(Effect effect) {
+    void add(SimEffect effect) {
         effects.add(effect);
     }
 
     /** The effects since the last call. */
-    List<Effect> take() {
+    List<SimEffect> take() {
         if (effects.isEmpty()) {
             return List.of();
         }
-        List<Effect> taken = effects;
+        List<SimEffect> taken = effects;
         effects = new ArrayList<>(1);
         return taken;
     }

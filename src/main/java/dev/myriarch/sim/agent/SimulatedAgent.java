@@ -21,22 +21,22 @@ public interface SimulatedAgent {
     }
 
     /** It has a connection. */
-    List<Effect> opened(Instant now);
+    List<SimEffect> opened(Instant now);
 
     /** The connection is gone; what it does from now on nobody hears. */
     void lost();
 
-    List<Effect> received(ServerToAgent message, Instant now);
+    List<SimEffect> received(ServerToAgent message, Instant now);
 
     /** The time of {@link #wakeAt} has come; early or late calls do no harm. */
-    List<Effect> due(Instant now);
+    List<SimEffect> due(Instant now);
 
     /**
      * What it wanted was fetched.
      *
      * @param error why not; empty for a success
      */
-    default List<Effect> downloaded(Optional<String> error, Instant now) {
+    default List<SimEffect> downloaded(Optional<String> error, Instant now) {
         return List.of();
     }
 
@@ -44,5 +44,5 @@ public interface SimulatedAgent {
     Instant wakeAt();
 
     /** It says good-bye, for a planned stop. */
-    List<Effect> stopping(Instant now);
+    List<SimEffect> stopping(Instant now);
 }

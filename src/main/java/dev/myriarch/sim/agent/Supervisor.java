@@ -35,7 +35,7 @@ public final class Supervisor implements SimulatedAgent {
 
     private final Host host;
     private final OutgoingMessages outgoing;
-    private final Dice dice;
+    private final SeededRandom seededRandom;
     private Collector collector;
     private final Configurations configurations;
 
@@ -61,7 +61,7 @@ public final class Supervisor implements SimulatedAgent {
      */
     private boolean renamed;
 
-    public Supervisor(Host host, Configurations configurations, Dice dice) {
+    public Supervisor(Host host, Configurations configurations, SeededRandom seededRandom) {
         this.host = host;
         this.configurations = configurations;
         uid = host.uid().toString();
@@ -70,25 +70,26 @@ public final class Supervisor implements SimulatedAgent {
         outgoing =
                 new OutgoingMessages(
                         host.uid(), CAPABILITIES, host.group().behavior().times().heartbeat());
-        this.dice = dice;
+        this.seededRandom = seededRandom;
         collector = newCollector();
     }
 
     private Collector newCollector() {
-        return new Collector(host, configurations, dice, () -> version);
+        return new Collector(host, configurations, seededRandom, () -> version);
     }
 
     /** As one that finds its storage folder; before it connects. */
-    public void remember(Memory memory) {
+    public void remember(SupervisorStorage memory) {
         remote = Optional.of(memory.config());
         status = status(memory.status(), memory.error());
         version = memory.version();
     }
 
     /** What it keeps for its next start; empty before it was offered anything. */
-    public Optional<Memory> memory() {
+    public Optional<SupervisorStorage> memory() {
         return remote.map(config ->
-                new Memory(config, status.getStatus(), status.getErrorMessage(), version));
+                new SupervisorStorage(
+                        config, status.getStatus(), status.getErrorMessage(), version));
     }
 
     public Host host() {
@@ -107,7 +108,7 @@ public final class Supervisor implements SimulatedAgent {
     }
 
     @Override
-    public List<Effect> opened(Instant now) {
+    public List<SimEffect> opened(Instant now) {
         if (!fresh) {
             outgoing.send(AgentToServer.newBuilder(), now);
             return outgoing.take();
@@ -128,7 +129,7 @@ public final class Supervisor implements SimulatedAgent {
 
     private AgentToServer.Builder everything() {
         return AgentToServer.newBuilder()
-                .setAgentDescription(Description.of(host, uid, version))
+                .setAgentDescription(HostDescription.of(host, uid, version))
                 .setHealth(healthKnown ? collector.health() : HealthReport.nothing())
                 .setEffectiveConfig(effective())
                 .setRemoteConfigStatus(status)
@@ -142,7 +143,7 @@ public final class Supervisor implements SimulatedAgent {
                         .map(text ->
                                 text.of(
                                         collectorUid,
-                                        Description.resource(host, collectorUid, version)))
+                                        HostDescription.resource(host, collectorUid, version)))
                         .orElse("");
         return EffectiveConfig.newBuilder()
                 .setConfigMap(
@@ -156,11 +157,11 @@ public final class Supervisor implements SimulatedAgent {
     }
 
     @Override
-    public List<Effect> received(ServerToAgent message, Instant now) {
+    public List<SimEffect> received(ServerToAgent message, Instant now) {
         if (message.hasCommand()) {
             // The client looks at nothing else in a message with a command.
             collector.restart(now.plus(REACTION));
-            outgoing.add(new Effect.Count(Effect.Event.RESTARTED));
+            outgoing.add(new SimEffect.Count(SimEffect.Event.RESTARTED));
             return outgoing.take();
         }
         if (message.hasAgentIdentification()
@@ -168,7 +169,7 @@ public final class Supervisor implements SimulatedAgent {
             outgoing.uid(message.getAgentIdentification().getNewInstanceUid());
             outgoing.send(
                     AgentToServer.newBuilder()
-                            .setAgentDescription(Description.of(host, uid, version)),
+                            .setAgentDescription(HostDescription.of(host, uid, version)),
                     now);
             outgoing.send(AgentToServer.newBuilder().setEffectiveConfig(effective()), now);
             collectorUid = text(message.getAgentIdentification().getNewInstanceUid());
@@ -215,7 +216,7 @@ public final class Supervisor implements SimulatedAgent {
         renamed = false;
         remote = Optional.of(offer);
         if (collector.read(offer) instanceof Reading.Unreadable(String error)) {
-            outgoing.add(new Effect.Count(Effect.Event.CONFIG_FAILED));
+            outgoing.add(new SimEffect.Count(SimEffect.Event.CONFIG_FAILED));
             tellStatus(RemoteConfigStatuses.RemoteConfigStatuses_FAILED, error, now);
             return;
         }
@@ -249,7 +250,7 @@ public final class Supervisor implements SimulatedAgent {
             outgoing.heartbeat(Duration.ofSeconds(settings.getHeartbeatIntervalSeconds()));
         }
         disconnect(AgentToServer.newBuilder(), now);
-        outgoing.add(new Effect.Reconnect());
+        outgoing.add(new SimEffect.Reconnect());
     }
 
     private void disconnect(AgentToServer.Builder message, Instant now) {
@@ -260,7 +261,7 @@ public final class Supervisor implements SimulatedAgent {
     }
 
     @Override
-    public List<Effect> due(Instant now) {
+    public List<SimEffect> due(Instant now) {
         for (Optional<Collector.Report> next = collector.next(now);
                 next.isPresent();
                 next = collector.next(now)) {
@@ -281,11 +282,11 @@ public final class Supervisor implements SimulatedAgent {
             case Collector.Report.Effective _ ->
                     outgoing.send(AgentToServer.newBuilder().setEffectiveConfig(effective()), now);
             case Collector.Report.Applied _ -> {
-                outgoing.add(new Effect.Count(Effect.Event.CONFIG_APPLIED));
+                outgoing.add(new SimEffect.Count(SimEffect.Event.CONFIG_APPLIED));
                 tellStatus(RemoteConfigStatuses.RemoteConfigStatuses_APPLIED, "", now);
             }
             case Collector.Report.Failed(String error) -> {
-                outgoing.add(new Effect.Count(Effect.Event.CONFIG_FAILED));
+                outgoing.add(new SimEffect.Count(SimEffect.Event.CONFIG_FAILED));
                 tellStatus(RemoteConfigStatuses.RemoteConfigStatuses_FAILED, error, now);
             }
         }
@@ -302,17 +303,17 @@ public final class Supervisor implements SimulatedAgent {
     }
 
     /** Its collector was replaced from outside, which takes a restart of both. */
-    public List<Effect> upgrade(String other, Instant now) {
+    public List<SimEffect> upgrade(String other, Instant now) {
         if (!host.group().behavior().keepsVersion()) {
             version = other;
         }
         if (host.group().behavior().reconnectOnUpgrade()) {
             disconnect(goodbye(), now);
-            outgoing.add(new Effect.Reconnect());
+            outgoing.add(new SimEffect.Reconnect());
         } else {
             outgoing.send(
                     AgentToServer.newBuilder()
-                            .setAgentDescription(Description.of(host, uid, version)),
+                            .setAgentDescription(HostDescription.of(host, uid, version)),
                     now);
         }
         collector.restart(now.plus(REACTION));
@@ -340,9 +341,9 @@ public final class Supervisor implements SimulatedAgent {
     }
 
     @Override
-    public List<Effect> stopping(Instant now) {
+    public List<SimEffect> stopping(Instant now) {
         disconnect(goodbye(), now);
-        outgoing.add(new Effect.Leave());
+        outgoing.add(new SimEffect.Leave());
         return outgoing.take();
     }
 

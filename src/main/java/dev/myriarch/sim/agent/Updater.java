@@ -14,7 +14,7 @@ import dev.myriarch.opamp.proto.PackageType;
 import dev.myriarch.opamp.proto.PackagesAvailable;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.opamp.proto.ServerToAgentFlags;
-import dev.myriarch.sim.agent.UpdateAttempt.Step;
+import dev.myriarch.sim.agent.SimulatedUpdateAttempt.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,12 +65,12 @@ public final class Updater implements SimulatedAgent {
 
     private final Host host;
     private final String serverEndpoint;
-    private final Dice dice;
+    private final SeededRandom seededRandom;
     private final Supplier<String> collectorVersion;
     private final UUID uid;
     private final OutgoingMessages outgoing;
-    private final Agenda<Next> agenda = new Agenda<>();
-    private Optional<UpdateAttempt> attempt = Optional.empty();
+    private final StepSchedule<Next> schedule = new StepSchedule<>();
+    private Optional<SimulatedUpdateAttempt> attempt = Optional.empty();
     private Optional<Offer> offer = Optional.empty();
     private PackageStatuses statuses = PackageStatuses.getDefaultInstance();
     private ByteString installed = ByteString.EMPTY;
@@ -82,10 +82,14 @@ public final class Updater implements SimulatedAgent {
      * @param serverEndpoint scheme, host and port
      * @param collectorVersion what the collector of the host runs now
      */
-    public Updater(Host host, String serverEndpoint, Dice dice, Supplier<String> collectorVersion) {
+    public Updater(
+            Host host,
+            String serverEndpoint,
+            SeededRandom seededRandom,
+            Supplier<String> collectorVersion) {
         this.host = host;
         this.serverEndpoint = serverEndpoint;
-        this.dice = dice;
+        this.seededRandom = seededRandom;
         this.collectorVersion = collectorVersion;
         // Its own, and the same in every run.
         uid =
@@ -99,12 +103,12 @@ public final class Updater implements SimulatedAgent {
 
     @Override
     public Instant wakeAt() {
-        Instant planned = agenda.nextAt();
+        Instant planned = schedule.nextAt();
         return planned.isBefore(outgoing.heartbeatAt()) ? planned : outgoing.heartbeatAt();
     }
 
     @Override
-    public List<Effect> opened(Instant now) {
+    public List<SimEffect> opened(Instant now) {
         if (fresh) {
             fresh = false;
             outgoing.restart();
@@ -130,23 +134,25 @@ public final class Updater implements SimulatedAgent {
     private AgentDescription description() {
         return AgentDescription.newBuilder()
                 .addIdentifyingAttributes(
-                        Description.attribute("service.instance.id", uid.toString()))
+                        HostDescription.attribute("service.instance.id", uid.toString()))
                 .addIdentifyingAttributes(
-                        Description.attribute("service.name", Brand.UPDATER_SERVICE_NAME))
-                .addIdentifyingAttributes(Description.attribute("service.version", VERSION))
+                        HostDescription.attribute("service.name", Brand.UPDATER_SERVICE_NAME))
+                .addIdentifyingAttributes(HostDescription.attribute("service.version", VERSION))
                 .addNonIdentifyingAttributes(
-                        Description.attribute(Brand.COLLECTOR_UID_ATTRIBUTE, host.uid().toString()))
+                        HostDescription.attribute(
+                                Brand.COLLECTOR_UID_ATTRIBUTE, host.uid().toString()))
                 .addNonIdentifyingAttributes(
-                        Description.attribute("dev.myriarch.updater.install_method", "binary"))
+                        HostDescription.attribute("dev.myriarch.updater.install_method", "binary"))
                 .addNonIdentifyingAttributes(
-                        Description.attribute(Brand.SERVER_ENDPOINT_ATTRIBUTE, serverEndpoint))
+                        HostDescription.attribute(Brand.SERVER_ENDPOINT_ATTRIBUTE, serverEndpoint))
                 .addNonIdentifyingAttributes(
-                        Description.attribute(
+                        HostDescription.attribute(
                                 "dev.myriarch.updater.supervisor_service", "opampsupervisor"))
                 .addNonIdentifyingAttributes(
-                        Description.attribute("host.arch", host.group().arch()))
-                .addNonIdentifyingAttributes(Description.attribute("host.name", host.name()))
-                .addNonIdentifyingAttributes(Description.attribute("os.type", host.group().os()))
+                        HostDescription.attribute("host.arch", host.group().arch()))
+                .addNonIdentifyingAttributes(HostDescription.attribute("host.name", host.name()))
+                .addNonIdentifyingAttributes(
+                        HostDescription.attribute("os.type", host.group().os()))
                 .build();
     }
 
@@ -155,7 +161,7 @@ public final class Updater implements SimulatedAgent {
                 ComponentHealth.newBuilder()
                         .setHealthy(true)
                         .setStatus(
-                                attempt.filter(UpdateAttempt::isRunning).isPresent()
+                                attempt.filter(SimulatedUpdateAttempt::isRunning).isPresent()
                                         ? "StatusUpdating"
                                         : "StatusOK");
         attempt.ifPresent(
@@ -164,7 +170,7 @@ public final class Updater implements SimulatedAgent {
     }
 
     @Override
-    public List<Effect> received(ServerToAgent message, Instant now) {
+    public List<SimEffect> received(ServerToAgent message, Instant now) {
         if (message.hasPackagesAvailable()) {
             offered(message.getPackagesAvailable(), now);
         }
@@ -177,7 +183,7 @@ public final class Updater implements SimulatedAgent {
 
     /** An offer is the whole set; the only package that an updater takes has an empty name. */
     private void offered(PackagesAvailable packages, Instant now) {
-        if (attempt.filter(UpdateAttempt::isRunning).isPresent()) {
+        if (attempt.filter(SimulatedUpdateAttempt::isRunning).isPresent()) {
             return;
         }
         PackageAvailable collector = packages.getPackagesMap().get("");
@@ -194,9 +200,9 @@ public final class Updater implements SimulatedAgent {
             tell(PackageStatusEnum.PackageStatusEnum_Installed, "", now);
             return;
         }
-        attempt = Optional.of(new UpdateAttempt(collector.getVersion(), active(), now));
+        attempt = Optional.of(new SimulatedUpdateAttempt(collector.getVersion(), active(), now));
         tell(PackageStatusEnum.PackageStatusEnum_Downloading, "", now);
-        outgoing.add(new Effect.Download(collector.getFile()));
+        outgoing.add(new SimEffect.Download(collector.getFile()));
     }
 
     private void tellUnsupported(PackagesAvailable packages, Instant now) {
@@ -248,22 +254,22 @@ public final class Updater implements SimulatedAgent {
     }
 
     @Override
-    public List<Effect> downloaded(Optional<String> error, Instant now) {
+    public List<SimEffect> downloaded(Optional<String> error, Instant now) {
         if (error.isPresent()) {
             giveUp(error.get(), now);
         } else {
-            Duration whole = times().updaterInstall().at(dice.roll(host.uid(), "install"));
+            Duration whole = times().updaterInstall().at(seededRandom.roll(host.uid(), "install"));
             STEPS.forEach((next, part) ->
-                    agenda.add(now.plusMillis((long) (part * whole.toMillis())), next));
+                    schedule.add(now.plusMillis((long) (part * whole.toMillis())), next));
         }
         return outgoing.take();
     }
 
     @Override
-    public List<Effect> due(Instant now) {
-        for (Optional<Agenda.Plan<Next>> next = agenda.next(now);
+    public List<SimEffect> due(Instant now) {
+        for (Optional<StepSchedule.Plan<Next>> next = schedule.next(now);
                 next.isPresent();
-                next = agenda.next(now)) {
+                next = schedule.next(now)) {
             Next step = next.get().step();
             attempt.ifPresent(running -> take(step, running, now));
         }
@@ -273,11 +279,11 @@ public final class Updater implements SimulatedAgent {
         return outgoing.take();
     }
 
-    private void take(Next next, UpdateAttempt running, Instant now) {
+    private void take(Next next, SimulatedUpdateAttempt running, Instant now) {
         switch (next) {
             case VERIFY -> {
                 running.begin(Step.VERIFYING, now);
-                if (fails() && dice.roll(host.uid(), "early" + running.version()) < 0.3) {
+                if (fails() && seededRandom.roll(host.uid(), "early" + running.version()) < 0.3) {
                     giveUp("the signature does not match the archive", now);
                 } else {
                     outgoing.send(AgentToServer.newBuilder().setHealth(health()), now);
@@ -289,7 +295,7 @@ public final class Updater implements SimulatedAgent {
             }
             case RESTART -> {
                 running.begin(Step.RESTARTING, now);
-                outgoing.add(new Effect.Upgrade(running.version().substring(1)));
+                outgoing.add(new SimEffect.Upgrade(running.version().substring(1)));
                 outgoing.send(AgentToServer.newBuilder().setHealth(health()), now);
             }
             case CHECK -> {
@@ -303,19 +309,19 @@ public final class Updater implements SimulatedAgent {
 
     private boolean fails() {
         Behavior.Failures failures = host.group().behavior().failures();
-        String version = attempt.map(UpdateAttempt::version).orElse("");
+        String version = attempt.map(SimulatedUpdateAttempt::version).orElse("");
         return version.equals("v" + failures.version())
-                || dice.roll(host.uid(), "update" + version) < failures.update();
+                || seededRandom.roll(host.uid(), "update" + version) < failures.update();
     }
 
     /** Before anything was changed on the host. */
     private void giveUp(String reason, Instant now) {
-        agenda.clear();
+        schedule.clear();
         attempt.ifPresent(running -> {
             running.fail(reason, now);
             running.end("failed", now);
             refuse("update to %s failed: %s".formatted(running.version(), reason), now);
-            outgoing.add(new Effect.Count(Effect.Event.UPDATE_FAILED));
+            outgoing.add(new SimEffect.Count(SimEffect.Event.UPDATE_FAILED));
         });
     }
 
@@ -325,29 +331,29 @@ public final class Updater implements SimulatedAgent {
         tell(PackageStatusEnum.PackageStatusEnum_InstallFailed, error, now);
     }
 
-    private void end(UpdateAttempt running, Instant now) {
+    private void end(SimulatedUpdateAttempt running, Instant now) {
         if (fails()) {
             running.fail("the collector is not healthy", now);
             running.begin(Step.ROLLING_BACK, now);
-            outgoing.add(new Effect.Upgrade(running.from().substring(1)));
+            outgoing.add(new SimEffect.Upgrade(running.from().substring(1)));
             outgoing.send(AgentToServer.newBuilder().setHealth(health()), now);
-            agenda.add(now.plus(times().restart().most()).plusSeconds(1), Next.BACK);
+            schedule.add(now.plus(times().restart().most()).plusSeconds(1), Next.BACK);
             return;
         }
         running.end("succeeded", now);
         installed =
                 offer.map(each -> each.collector().getFile().getContentHash()).orElse(installed);
         tell(PackageStatusEnum.PackageStatusEnum_Installed, "", now);
-        outgoing.add(new Effect.Count(Effect.Event.UPDATE_SUCCEEDED));
+        outgoing.add(new SimEffect.Count(SimEffect.Event.UPDATE_SUCCEEDED));
     }
 
-    private void back(UpdateAttempt running, Instant now) {
+    private void back(SimulatedUpdateAttempt running, Instant now) {
         running.end("rolled_back", now);
         refuse(
                 "update to %s failed: the collector is not healthy; rolled back to %s"
                         .formatted(running.version(), running.from()),
                 now);
-        outgoing.add(new Effect.Count(Effect.Event.UPDATE_ROLLED_BACK));
+        outgoing.add(new SimEffect.Count(SimEffect.Event.UPDATE_ROLLED_BACK));
     }
 
     private Behavior.Times times() {
@@ -355,13 +361,13 @@ public final class Updater implements SimulatedAgent {
     }
 
     @Override
-    public List<Effect> stopping(Instant now) {
+    public List<SimEffect> stopping(Instant now) {
         outgoing.send(
                 AgentToServer.newBuilder().setAgentDisconnect(AgentDisconnect.getDefaultInstance()),
                 now);
         outgoing.silent();
         fresh = true;
-        outgoing.add(new Effect.Leave());
+        outgoing.add(new SimEffect.Leave());
         return outgoing.take();
     }
 }

@@ -21,27 +21,27 @@ final class ConnectionCases {
                     new TortureCase(
                             "slow-reader",
                             "An agent that never reads responses does not slow down others",
-                            Severity.HIGH,
+                            CaseSeverity.HIGH,
                             ConnectionCases::slowReader),
                     new TortureCase(
                             "clones",
                             "Two machines sharing an instance UID are detected, and one gets a new UID",
-                            Severity.HIGH,
+                            CaseSeverity.HIGH,
                             ConnectionCases::clones),
                     new TortureCase(
                             "partial-settings",
                             "Offered connection settings include an endpoint and a hash",
-                            Severity.MEDIUM,
+                            CaseSeverity.MEDIUM,
                             ConnectionCases::partialSettings),
                     new TortureCase(
                             "storm",
                             "When all agents connect at once, each is accepted or told when to retry",
-                            Severity.HIGH,
+                            CaseSeverity.HIGH,
                             ConnectionCases::storm),
                     new TortureCase(
                             "impatient-storm",
                             "Connected agents still get responses during a reconnect storm",
-                            Severity.HIGH,
+                            CaseSeverity.HIGH,
                             ConnectionCases::impatientStorm));
 
     private static final int MESSAGES = 40_000;
@@ -52,57 +52,57 @@ final class ConnectionCases {
 
     private ConnectionCases() {}
 
-    private static Finding slowReader(Victim victim) throws IOException {
-        try (RawPeer slow = victim.connect();
-                RawPeer neighbour = victim.connect()) {
-            ByteString uid = Victim.newUid();
-            slow.send(Victim.first(uid, Victim.newHost()).build());
+    private static CaseOutcome slowReader(ServerUnderTest server) throws IOException {
+        try (RawPeer slow = server.connect();
+                RawPeer neighbour = server.connect()) {
+            ByteString uid = ServerUnderTest.newUid();
+            slow.send(ServerUnderTest.first(uid, ServerUnderTest.newHost()).build());
             Thread sending = Thread.startVirtualThread(() -> sendOn(slow, uid));
-            ByteString other = Victim.newUid();
-            neighbour.send(Victim.first(other, Victim.newHost()).build());
+            ByteString other = ServerUnderTest.newUid();
+            neighbour.send(ServerUnderTest.first(other, ServerUnderTest.newHost()).build());
             int answered = 0;
             while (sending.isAlive() && answered < 2_000) {
                 if (!(neighbour.hear(SOON) instanceof Heard.Message)) {
-                    return Finding.of(false, "left another agent without an answer");
+                    return CaseOutcome.of(false, "left another agent without an answer");
                 }
                 answered++;
-                neighbour.send(Victim.heartbeat(other, answered).build());
+                neighbour.send(ServerUnderTest.heartbeat(other, answered).build());
             }
-            return Finding.of(true, "kept answering the other agent");
+            return CaseOutcome.of(true, "kept answering the other agent");
         }
     }
 
     private static void sendOn(RawPeer slow, ByteString uid) {
         try {
             for (int sequence = 1; sequence < MESSAGES; sequence++) {
-                slow.send(Victim.heartbeat(uid, sequence).build());
+                slow.send(ServerUnderTest.heartbeat(uid, sequence).build());
             }
         } catch (IOException droppedOrDone) {
             // The server may lose its patience, and the end of the case closes the connection.
         }
     }
 
-    private static Finding clones(Victim victim) throws IOException {
-        ByteString uid = Victim.newUid();
-        try (RawPeer one = victim.connect();
-                RawPeer two = victim.connect()) {
+    private static CaseOutcome clones(ServerUnderTest server) throws IOException {
+        ByteString uid = ServerUnderTest.newUid();
+        try (RawPeer one = server.connect();
+                RawPeer two = server.connect()) {
             for (int sequence = 0; sequence < 10; sequence++) {
                 for (RawPeer each : List.of(one, two)) {
                     String host = each == one ? "torture-original" : "torture-copy";
                     each.send(
                             sequence == 0
-                                    ? Victim.first(uid, host).build()
-                                    : Victim.heartbeat(uid, sequence).build());
+                                    ? ServerUnderTest.first(uid, host).build()
+                                    : ServerUnderTest.heartbeat(uid, sequence).build());
                     switch (each.hear()) {
                         case Heard.Closed(int code, _) -> {
-                            return Finding.of(true, "closed one connection with " + code);
+                            return CaseOutcome.of(true, "closed one connection with " + code);
                         }
                         case Heard.Silence _ -> {
-                            return Finding.of(false, "did not answer");
+                            return CaseOutcome.of(false, "did not answer");
                         }
                         case Heard.Message(ServerToAgent answer)
                                 when answer.hasAgentIdentification() -> {
-                            return Finding.of(true, "gave one a new instance UID");
+                            return CaseOutcome.of(true, "gave one a new instance UID");
                         }
                         case Heard.Message _ -> {
                             // Not noticed yet.
@@ -110,32 +110,32 @@ final class ConnectionCases {
                     }
                 }
             }
-            return Finding.of(false, "treated both as one agent");
+            return CaseOutcome.of(false, "treated both as one agent");
         }
     }
 
-    private static Finding partialSettings(Victim victim) throws IOException {
-        ByteString uid = Victim.newUid();
-        try (RawPeer peer = victim.connect()) {
-            peer.send(Victim.first(uid, Victim.newHost()).build());
+    private static CaseOutcome partialSettings(ServerUnderTest server) throws IOException {
+        ByteString uid = ServerUnderTest.newUid();
+        try (RawPeer peer = server.connect()) {
+            peer.send(ServerUnderTest.first(uid, ServerUnderTest.newHost()).build());
             for (int sequence = 1; sequence < 4; sequence++) {
                 Optional<ServerToAgent> answer = peer.answer();
                 if (answer.filter(ServerToAgent::hasConnectionSettings).isPresent()) {
                     return complete(answer.get());
                 }
-                peer.send(Victim.heartbeat(uid, sequence).build());
+                peer.send(ServerUnderTest.heartbeat(uid, sequence).build());
             }
-            return Finding.of(true, "offers none");
+            return CaseOutcome.of(true, "offers none");
         }
     }
 
-    private static Finding complete(ServerToAgent answer) {
+    private static CaseOutcome complete(ServerToAgent answer) {
         OpAMPConnectionSettings settings = answer.getConnectionSettings().getOpamp();
         boolean whole =
                 !answer.getConnectionSettings().getHash().isEmpty()
                         && (!answer.getConnectionSettings().hasOpamp()
                                 || !settings.getDestinationEndpoint().isEmpty());
-        return Finding.of(
+        return CaseOutcome.of(
                 whole, whole ? "offers complete settings" : "leaves out endpoint or hash");
     }
 
@@ -146,9 +146,9 @@ final class ConnectionCases {
      */
     private record Crowd(int in, int later, List<String> lost) {}
 
-    private static Finding storm(Victim victim) {
-        Crowd crowd = rush(victim, 1);
-        return Finding.of(
+    private static CaseOutcome storm(ServerUnderTest server) {
+        Crowd crowd = rush(server, 1);
+        return CaseOutcome.of(
                 crowd.lost().isEmpty(),
                 "accepted %d, told %d when to retry%s"
                         .formatted(
@@ -162,23 +162,23 @@ final class ConnectionCases {
                                                         crowd.lost().getFirst())));
     }
 
-    private static Finding impatientStorm(Victim victim) throws IOException {
-        ByteString uid = Victim.newUid();
-        try (RawPeer inside = victim.connect()) {
-            inside.send(Victim.first(uid, Victim.newHost()).build());
+    private static CaseOutcome impatientStorm(ServerUnderTest server) throws IOException {
+        ByteString uid = ServerUnderTest.newUid();
+        try (RawPeer inside = server.connect()) {
+            inside.send(ServerUnderTest.first(uid, ServerUnderTest.newHost()).build());
             if (inside.answer().isEmpty()) {
-                return Finding.of(false, "did not answer before it began");
+                return CaseOutcome.of(false, "did not answer before it began");
             }
-            Thread crowd = Thread.startVirtualThread(() -> rush(victim, 5));
+            Thread crowd = Thread.startVirtualThread(() -> rush(server, 5));
             int answered = 0;
             while (crowd.isAlive()) {
                 answered++;
-                inside.send(Victim.heartbeat(uid, answered).build());
+                inside.send(ServerUnderTest.heartbeat(uid, answered).build());
                 if (!(inside.hear(SOON) instanceof Heard.Message)) {
-                    return Finding.of(false, "left an agent without an answer");
+                    return CaseOutcome.of(false, "left an agent without an answer");
                 }
             }
-            return Finding.of(true, "answered all %d messages meanwhile".formatted(answered));
+            return CaseOutcome.of(true, "answered all %d messages meanwhile".formatted(answered));
         }
     }
 
@@ -187,14 +187,14 @@ final class ConnectionCases {
      *
      * @param times that each tries at most
      */
-    private static Crowd rush(Victim victim, int times) {
+    private static Crowd rush(ServerUnderTest server, int times) {
         int in = 0;
         int later = 0;
         List<String> lost = new ArrayList<>();
         try (ExecutorService agents = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Boolean>> all = new ArrayList<>();
-            for (int i = 0; i < victim.crowd(); i++) {
-                all.add(agents.submit(() -> come(victim, times)));
+            for (int i = 0; i < server.crowd(); i++) {
+                all.add(agents.submit(() -> come(server, times)));
             }
             for (Future<Boolean> each : all) {
                 try {
@@ -214,10 +214,12 @@ final class ConnectionCases {
     }
 
     /** False when it was told to come later. */
-    private static boolean come(Victim victim, int times) throws IOException {
+    private static boolean come(ServerUnderTest server, int times) throws IOException {
         for (int attempt = 1; ; attempt++) {
-            try (RawPeer peer = RawPeer.connect(victim.target())) {
-                peer.send(Victim.first(Victim.newUid(), Victim.newHost()).build());
+            try (RawPeer peer = RawPeer.connect(server.target())) {
+                peer.send(
+                        ServerUnderTest.first(ServerUnderTest.newUid(), ServerUnderTest.newHost())
+                                .build());
                 if (!(peer.hear(EVENTUALLY) instanceof Heard.Message)) {
                     throw new IOException("no answer");
                 }

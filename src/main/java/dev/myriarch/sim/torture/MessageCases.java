@@ -23,37 +23,37 @@ final class MessageCases {
                     new TortureCase(
                             "unknown-fields",
                             "Fields from a later protocol version are tolerated",
-                            Severity.MEDIUM,
+                            CaseSeverity.MEDIUM,
                             MessageCases::unknownFields),
                     new TortureCase(
                             "unknown-capabilities",
                             "Capability bits from a later version are tolerated",
-                            Severity.MEDIUM,
+                            CaseSeverity.MEDIUM,
                             MessageCases::unknownCapabilities),
                     new TortureCase(
                             "fragments",
                             "A message may come in fragments, with a ping between them",
-                            Severity.MEDIUM,
+                            CaseSeverity.MEDIUM,
                             MessageCases::fragments),
                     new TortureCase(
                             "wrong-header",
                             "A message whose header is not 0 is refused",
-                            Severity.LOW,
+                            CaseSeverity.LOW,
                             MessageCases::wrongHeader),
                     new TortureCase(
                             "largest-message",
                             "A message of the maximum size is accepted",
-                            Severity.MEDIUM,
-                            victim -> size(victim, 0)),
+                            CaseSeverity.MEDIUM,
+                            server -> size(server, 0)),
                     new TortureCase(
                             "too-large-message",
                             "A message one byte over the limit is refused",
-                            Severity.HIGH,
-                            victim -> size(victim, 1)),
+                            CaseSeverity.HIGH,
+                            server -> size(server, 1)),
                     new TortureCase(
                             "gzip-bomb",
                             "A small body that decompresses to 256 MiB is refused, and others are answered meanwhile",
-                            Severity.HIGH,
+                            CaseSeverity.HIGH,
                             MessageCases::gzipBomb));
 
     private static final int FIELD_OF_LATER = 900;
@@ -62,11 +62,11 @@ final class MessageCases {
     private MessageCases() {}
 
     private static AgentToServer.Builder first() {
-        return Victim.first(Victim.newUid(), Victim.newHost());
+        return ServerUnderTest.first(ServerUnderTest.newUid(), ServerUnderTest.newHost());
     }
 
-    private static Finding unknownFields(Victim victim) throws IOException {
-        return ordinary(victim, first().setUnknownFields(later(100)).build());
+    private static CaseOutcome unknownFields(ServerUnderTest server) throws IOException {
+        return ordinary(server, first().setUnknownFields(later(100)).build());
     }
 
     private static UnknownFieldSet later(int size) {
@@ -79,23 +79,24 @@ final class MessageCases {
                 .build();
     }
 
-    private static Finding unknownCapabilities(Victim victim) throws IOException {
+    private static CaseOutcome unknownCapabilities(ServerUnderTest server) throws IOException {
         AgentToServer.Builder message = first();
         return ordinary(
-                victim, message.setCapabilities(message.getCapabilities() | 1L << 40).build());
+                server, message.setCapabilities(message.getCapabilities() | 1L << 40).build());
     }
 
-    private static Finding ordinary(Victim victim, AgentToServer message) throws IOException {
-        try (RawPeer peer = victim.connect()) {
+    private static CaseOutcome ordinary(ServerUnderTest server, AgentToServer message)
+            throws IOException {
+        try (RawPeer peer = server.connect()) {
             peer.send(message);
-            return Answers.ordinary(peer.hear());
+            return ResponseChecks.ordinary(peer.hear());
         }
     }
 
-    private static Finding fragments(Victim victim) throws IOException {
+    private static CaseOutcome fragments(ServerUnderTest server) throws IOException {
         byte[] message = RawPeer.framed(first().build());
         int third = message.length / 3;
-        try (RawPeer peer = victim.connect()) {
+        try (RawPeer peer = server.connect()) {
             peer.frame(false, RawPeer.BINARY, Arrays.copyOfRange(message, 0, third));
             peer.frame(true, RawPeer.PING, new byte[] {1});
             peer.frame(false, RawPeer.CONTINUATION, Arrays.copyOfRange(message, third, 2 * third));
@@ -103,24 +104,24 @@ final class MessageCases {
                     true,
                     RawPeer.CONTINUATION,
                     Arrays.copyOfRange(message, 2 * third, message.length));
-            return Answers.ordinary(peer.hear());
+            return ResponseChecks.ordinary(peer.hear());
         }
     }
 
-    private static Finding wrongHeader(Victim victim) throws IOException {
+    private static CaseOutcome wrongHeader(ServerUnderTest server) throws IOException {
         byte[] message = RawPeer.framed(first().build());
         message[0] = 1;
-        try (RawPeer peer = victim.connect()) {
+        try (RawPeer peer = server.connect()) {
             peer.frame(true, RawPeer.BINARY, message);
-            return Answers.refusal(peer.hear());
+            return ResponseChecks.refusal(peer.hear());
         }
     }
 
     /**
      * @param more bytes than allowed
      */
-    private static Finding size(Victim victim, int more) throws IOException {
-        int wanted = victim.maxMessageBytes() + more;
+    private static CaseOutcome size(ServerUnderTest server, int more) throws IOException {
+        int wanted = server.maxMessageBytes() + more;
         AgentToServer.Builder message = first();
         int without = RawPeer.framed(message.setUnknownFields(later(wanted / 2)).build()).length;
         int padding = wanted / 2 + wanted - without;
@@ -132,7 +133,7 @@ final class MessageCases {
                             message.setUnknownFields(later(padding + wanted - framed.length))
                                     .build());
         }
-        try (RawPeer peer = victim.connect()) {
+        try (RawPeer peer = server.connect()) {
             Heard heard;
             try {
                 peer.frame(true, RawPeer.BINARY, framed);
@@ -140,20 +141,20 @@ final class MessageCases {
             } catch (IOException refusedWhileSending) {
                 heard = peer.hear();
             }
-            return more == 0 ? Answers.ordinary(heard) : Answers.refusal(heard);
+            return more == 0 ? ResponseChecks.ordinary(heard) : ResponseChecks.refusal(heard);
         }
     }
 
-    private static Finding gzipBomb(Victim victim) throws IOException {
+    private static CaseOutcome gzipBomb(ServerUnderTest server) throws IOException {
         byte[] bomb = bomb();
-        try (Socket socket = RawPeer.open(victim.target())) {
+        try (Socket socket = RawPeer.open(server.target())) {
             OutputStream out = socket.getOutputStream();
             StringBuilder head = new StringBuilder();
-            head.append("POST ").append(victim.target().url().getRawPath()).append(" HTTP/1.1\r\n");
-            head.append("Host: ").append(victim.target().url().getRawAuthority()).append("\r\n");
+            head.append("POST ").append(server.target().url().getRawPath()).append(" HTTP/1.1\r\n");
+            head.append("Host: ").append(server.target().url().getRawAuthority()).append("\r\n");
             head.append("Content-Type: application/x-protobuf\r\nContent-Encoding: gzip\r\n");
             head.append("Content-Length: ").append(bomb.length).append("\r\n");
-            victim.target()
+            server.target()
                     .headers()
                     .forEach((name, value) ->
                             head.append(name).append(": ").append(value).append("\r\n"));
@@ -163,7 +164,7 @@ final class MessageCases {
             InputStream in = socket.getInputStream();
             int status = RawPeer.status(RawPeer.head(in));
             boolean refused = status >= 400 && status < 500;
-            return Finding.of(refused && victim.isAlive(), "answered with " + status);
+            return CaseOutcome.of(refused && server.isAlive(), "answered with " + status);
         }
     }
 

@@ -19,32 +19,32 @@ final class StateCases {
                     new TortureCase(
                             "lost-state",
                             "An unknown agent that sends only a sequence number is asked for its full state",
-                            Severity.HIGH,
+                            CaseSeverity.HIGH,
                             StateCases::lostState),
                     new TortureCase(
                             "sequence-gap",
                             "A gap in the sequence numbers makes it ask for the full state",
-                            Severity.MEDIUM,
+                            CaseSeverity.MEDIUM,
                             StateCases::sequenceGap),
                     new TortureCase(
                             "two-uids",
                             "A second instance UID on a connection is treated as a separate agent, or refused",
-                            Severity.HIGH,
+                            CaseSeverity.HIGH,
                             StateCases::twoUids),
                     new TortureCase(
                             "failed-again",
                             "A configuration that an agent reported as failed is not offered to it again and again",
-                            Severity.HIGH,
+                            CaseSeverity.HIGH,
                             StateCases::failedAgain),
                     new TortureCase(
                             "stale-applying",
                             "An agent that is still applying another configuration is offered the one that it should have",
-                            Severity.MEDIUM,
+                            CaseSeverity.MEDIUM,
                             StateCases::staleApplying),
                     new TortureCase(
                             "empty-map",
                             "An effective configuration with no files is accepted",
-                            Severity.LOW,
+                            CaseSeverity.LOW,
                             StateCases::emptyMap));
 
     private StateCases() {}
@@ -54,82 +54,87 @@ final class StateCases {
                 != 0;
     }
 
-    private static Finding asked(Optional<ServerToAgent> answer) {
+    private static CaseOutcome asked(Optional<ServerToAgent> answer) {
         return answer.map(message ->
-                        Finding.of(
+                        CaseOutcome.of(
                                 asksForAll(message),
                                 asksForAll(message)
                                         ? "asked for the full state"
                                         : "answered as if it knew everything"))
-                .orElse(Finding.of(false, "did not answer"));
+                .orElse(CaseOutcome.of(false, "did not answer"));
     }
 
-    private static Finding lostState(Victim victim) throws IOException {
-        try (RawPeer peer = victim.connect()) {
-            peer.send(Victim.heartbeat(Victim.newUid(), 8).build());
+    private static CaseOutcome lostState(ServerUnderTest server) throws IOException {
+        try (RawPeer peer = server.connect()) {
+            peer.send(ServerUnderTest.heartbeat(ServerUnderTest.newUid(), 8).build());
             return asked(peer.answer());
         }
     }
 
-    private static Finding sequenceGap(Victim victim) throws IOException {
-        ByteString uid = Victim.newUid();
-        try (RawPeer peer = victim.connect()) {
-            peer.send(Victim.first(uid, Victim.newHost()).build());
+    private static CaseOutcome sequenceGap(ServerUnderTest server) throws IOException {
+        ByteString uid = ServerUnderTest.newUid();
+        try (RawPeer peer = server.connect()) {
+            peer.send(ServerUnderTest.first(uid, ServerUnderTest.newHost()).build());
             if (peer.answer().isEmpty()) {
-                return Finding.of(false, "did not answer the first message");
+                return CaseOutcome.of(false, "did not answer the first message");
             }
-            peer.send(Victim.heartbeat(uid, 7).build());
+            peer.send(ServerUnderTest.heartbeat(uid, 7).build());
             return asked(peer.answer());
         }
     }
 
-    private static Finding twoUids(Victim victim) throws IOException {
-        ByteString second = Victim.newUid();
-        try (RawPeer peer = victim.connect()) {
-            peer.send(Victim.first(Victim.newUid(), Victim.newHost()).build());
+    private static CaseOutcome twoUids(ServerUnderTest server) throws IOException {
+        ByteString second = ServerUnderTest.newUid();
+        try (RawPeer peer = server.connect()) {
+            peer.send(
+                    ServerUnderTest.first(ServerUnderTest.newUid(), ServerUnderTest.newHost())
+                            .build());
             if (peer.answer().isEmpty()) {
-                return Finding.of(false, "did not answer the first one");
+                return CaseOutcome.of(false, "did not answer the first one");
             }
-            peer.send(Victim.first(second, Victim.newHost()).build());
+            peer.send(ServerUnderTest.first(second, ServerUnderTest.newHost()).build());
             return switch (peer.hear()) {
                 case Heard.Closed(int code, _) ->
-                        Finding.of(code != 1006, "closed the connection with " + code);
-                case Heard.Silence _ -> Finding.of(false, "did not answer the second one");
+                        CaseOutcome.of(code != 1006, "closed the connection with " + code);
+                case Heard.Silence _ -> CaseOutcome.of(false, "did not answer the second one");
                 case Heard.Message(ServerToAgent answer) when answer.hasErrorResponse() ->
-                        Finding.of(true, "refused the second one");
+                        CaseOutcome.of(true, "refused the second one");
                 case Heard.Message(ServerToAgent answer) -> {
                     boolean own = answer.getInstanceUid().equals(second);
-                    yield Finding.of(
+                    yield CaseOutcome.of(
                             own, own ? "answered both" : "mistook the second one for the first");
                 }
             };
         }
     }
 
-    private static Finding failedAgain(Victim victim) throws IOException {
-        ByteString uid = Victim.newUid();
+    private static CaseOutcome failedAgain(ServerUnderTest server) throws IOException {
+        ByteString uid = ServerUnderTest.newUid();
         ByteString hash;
         RemoteConfigStatus failed;
         int sequence = 4;
-        try (RawPeer peer = victim.connect()) {
-            Optional<ServerToAgent> offer = Victim.offer(peer, uid);
+        try (RawPeer peer = server.connect()) {
+            Optional<ServerToAgent> offer = ServerUnderTest.offer(peer, uid);
             if (offer.filter(ServerToAgent::hasRemoteConfig).isEmpty()) {
-                return Finding.skipped("offers no configuration");
+                return CaseOutcome.skipped("offers no configuration");
             }
             hash = offer.get().getRemoteConfig().getConfigHash();
             failed = status(hash, RemoteConfigStatuses.RemoteConfigStatuses_FAILED);
-            peer.send(Victim.heartbeat(uid, sequence++).setRemoteConfigStatus(failed).build());
+            peer.send(
+                    ServerUnderTest.heartbeat(uid, sequence++)
+                            .setRemoteConfigStatus(failed)
+                            .build());
             for (int i = 0; i < 5; i++) {
                 if (peer.answer().filter(answer -> offers(answer, hash)).isPresent()) {
-                    return Finding.of(false, "offered it again at once");
+                    return CaseOutcome.of(false, "offered it again at once");
                 }
-                peer.send(Victim.heartbeat(uid, sequence++).build());
+                peer.send(ServerUnderTest.heartbeat(uid, sequence++).build());
             }
         }
-        try (RawPeer peer = victim.connect()) {
-            peer.send(Victim.first(uid, "torture").setRemoteConfigStatus(failed).build());
+        try (RawPeer peer = server.connect()) {
+            peer.send(ServerUnderTest.first(uid, "torture").setRemoteConfigStatus(failed).build());
             boolean again = peer.answer().filter(answer -> offers(answer, hash)).isPresent();
-            return Finding.of(
+            return CaseOutcome.of(
                     !again, again ? "offered it again on the next connection" : "left it alone");
         }
     }
@@ -146,40 +151,43 @@ final class StateCases {
         return answer.hasRemoteConfig() && answer.getRemoteConfig().getConfigHash().equals(hash);
     }
 
-    private static Finding staleApplying(Victim victim) throws IOException {
-        try (RawPeer peer = victim.connect()) {
-            if (Victim.offer(peer, Victim.newUid())
+    private static CaseOutcome staleApplying(ServerUnderTest server) throws IOException {
+        try (RawPeer peer = server.connect()) {
+            if (ServerUnderTest.offer(peer, ServerUnderTest.newUid())
                     .filter(ServerToAgent::hasRemoteConfig)
                     .isEmpty()) {
-                return Finding.skipped("offers no configuration");
+                return CaseOutcome.skipped("offers no configuration");
             }
         }
-        ByteString uid = Victim.newUid();
+        ByteString uid = ServerUnderTest.newUid();
         RemoteConfigStatus stale =
                 status(
                         ByteString.copyFromUtf8("a hash of long ago"),
                         RemoteConfigStatuses.RemoteConfigStatuses_APPLYING);
-        try (RawPeer peer = victim.connect()) {
-            peer.send(Victim.first(uid, Victim.newHost()).setRemoteConfigStatus(stale).build());
+        try (RawPeer peer = server.connect()) {
+            peer.send(
+                    ServerUnderTest.first(uid, ServerUnderTest.newHost())
+                            .setRemoteConfigStatus(stale)
+                            .build());
             for (int sequence = 1; sequence < 4; sequence++) {
                 if (peer.answer().filter(ServerToAgent::hasRemoteConfig).isPresent()) {
-                    return Finding.of(true, "offered the right one");
+                    return CaseOutcome.of(true, "offered the right one");
                 }
-                peer.send(Victim.heartbeat(uid, sequence).build());
+                peer.send(ServerUnderTest.heartbeat(uid, sequence).build());
             }
-            return Finding.of(false, "waits for the other one");
+            return CaseOutcome.of(false, "waits for the other one");
         }
     }
 
-    private static Finding emptyMap(Victim victim) throws IOException {
-        try (RawPeer peer = victim.connect()) {
+    private static CaseOutcome emptyMap(ServerUnderTest server) throws IOException {
+        try (RawPeer peer = server.connect()) {
             peer.send(
-                    Victim.first(Victim.newUid(), Victim.newHost())
+                    ServerUnderTest.first(ServerUnderTest.newUid(), ServerUnderTest.newHost())
                             .setEffectiveConfig(
                                     EffectiveConfig.newBuilder()
                                             .setConfigMap(AgentConfigMap.getDefaultInstance()))
                             .build());
-            return Answers.ordinary(peer.hear());
+            return ResponseChecks.ordinary(peer.hear());
         }
     }
 }

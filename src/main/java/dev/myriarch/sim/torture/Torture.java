@@ -36,7 +36,7 @@ public final class Torture {
      * @throws IOException when nobody answers
      */
     public static OptionalInt refusal(Target target) throws IOException {
-        try (RawPeer _ = new Victim(target, 0, 0).connect()) {
+        try (RawPeer _ = new ServerUnderTest(target, 0, 0).connect()) {
             return OptionalInt.empty();
         } catch (RawPeer.RefusedException refused) {
             return OptionalInt.of(refused.status());
@@ -51,28 +51,28 @@ public final class Torture {
      * @param each gets every row as soon as it is there
      */
     public static List<Row> run(Target target, int maxMessageBytes, int crowd, Consumer<Row> each) {
-        Victim victim = new Victim(target, maxMessageBytes, crowd);
+        ServerUnderTest server = new ServerUnderTest(target, maxMessageBytes, crowd);
         List<Row> rows = new ArrayList<>();
         for (TortureCase one : CASES) {
-            Finding finding = run(one, victim);
+            CaseOutcome outcome = run(one, server);
             Row row =
                     new Row(
                             one.name(),
                             one.rule(),
                             one.severity().text(),
-                            finding.result().text(),
-                            finding.did());
+                            outcome.result().text(),
+                            outcome.did());
             rows.add(row);
             each.accept(row);
         }
         return List.copyOf(rows);
     }
 
-    private static Finding run(TortureCase one, Victim victim) {
+    private static CaseOutcome run(TortureCase one, ServerUnderTest server) {
         try {
-            return one.trial().run(victim);
+            return one.trial().run(server);
         } catch (IOException broken) {
-            return Finding.of(false, "broke off: " + broken.getMessage());
+            return CaseOutcome.of(false, "broke off: " + broken.getMessage());
         }
     }
 }

@@ -8,10 +8,10 @@ import java.io.IOException;
  * @param name stable, for programs
  * @param rule what a server should do, as the OpAMP specification says or means
  */
-record TortureCase(String name, String rule, Severity severity, Trial trial) {
+record TortureCase(String name, String rule, CaseSeverity severity, Trial trial) {
     /** Does it to the server. */
     @FunctionalInterface
     interface Trial {
-        Finding run(Victim victim) throws IOException;
+        CaseOutcome run(ServerUnderTest server) throws IOException;
     }
 }

@@ -38,15 +38,15 @@ public final class IdempotencyFilter implements ApiFilter {
     private static final Pattern KEY = Pattern.compile("[!-~]{1,255}");
     private static final Pattern SEGMENT = Pattern.compile("\\{(\\w+)}");
 
-    private final RememberedAnswers answers;
+    private final IdempotencyStore results;
     private final InstantSource clock;
 
     public IdempotencyFilter(KeyValueStore store, InstantSource clock) {
-        this(new RememberedAnswers(store, RememberedAnswers.MOST_KEYS), clock);
+        this(new IdempotencyStore(store, IdempotencyStore.MOST_KEYS), clock);
     }
 
-    IdempotencyFilter(RememberedAnswers answers, InstantSource clock) {
-        this.answers = answers;
+    IdempotencyFilter(IdempotencyStore results, InstantSource clock) {
+        this.results = results;
         this.clock = clock;
     }
 
@@ -62,24 +62,24 @@ public final class IdempotencyFilter implements ApiFilter {
                     ErrorCode.BAD_REQUEST,
                     "the header " + HEADER + " must have 1 to 255 visible ASCII characters");
         }
-        return switch (answers.claim(
+        return switch (results.claim(
                 caller.get().reference(), key.get(), digest(request), clock.instant())) {
-            case RememberedAnswers.Claim.Granted granted -> act(granted, request, next);
-            case RememberedAnswers.Claim.Done(ApiResponse.Bytes answer) ->
+            case IdempotencyStore.Claim.Granted granted -> act(granted, request, next);
+            case IdempotencyStore.Claim.Done(ApiResponse.Bytes answer) ->
                     answer.withHeader(REPLAYED, "true");
-            case RememberedAnswers.Claim.Running _ ->
+            case IdempotencyStore.Claim.Running _ ->
                     throw new MyriarchException(
                             ErrorCode.CONFLICT,
                             "a request with this " + HEADER + " is still running; try again");
-            case RememberedAnswers.Claim.OfAnother _ ->
+            case IdempotencyStore.Claim.OfAnother _ ->
                     throw new MyriarchException(
                             ErrorCode.VALIDATION_FAILED,
                             "this " + HEADER + " was used for another request; use a new one");
-            case RememberedAnswers.Claim.TooMany _ ->
+            case IdempotencyStore.Claim.TooMany _ ->
                     throw new MyriarchException(
                             ErrorCode.TOO_MANY_REQUESTS,
                             "more than %d different values of %s in 24 hours; leave the header out"
-                                    .formatted(answers.mostKeys(), HEADER));
+                                    .formatted(results.mostKeys(), HEADER));
         };
     }
 
@@ -89,7 +89,7 @@ public final class IdempotencyFilter implements ApiFilter {
     }
 
     private ApiResponse act(
-            RememberedAnswers.Claim.Granted granted, ApiRequest request, ApiHandler next)
+            IdempotencyStore.Claim.Granted granted, ApiRequest request, ApiHandler next)
             throws IOException {
         Optional<ApiResponse.Bytes> answer = Optional.empty();
         try {
@@ -106,12 +106,12 @@ public final class IdempotencyFilter implements ApiFilter {
 
     /** The request was carried out, even when its answer cannot be stored. */
     private void remember(
-            RememberedAnswers.Claim.Granted granted, Optional<ApiResponse.Bytes> answer) {
+            IdempotencyStore.Claim.Granted granted, Optional<ApiResponse.Bytes> answer) {
         try {
             if (answer.isPresent()) {
-                answers.done(granted, answer.get());
+                results.done(granted, answer.get());
             } else {
-                answers.nothingDone(granted);
+                results.nothingDone(granted);
             }
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "the answer to an action could not be remembered", e);

@@ -5,12 +5,12 @@ import dev.myriarch.opamp.proto.PackagesAvailable;
 import dev.myriarch.opamp.proto.ServerErrorResponse;
 import dev.myriarch.opamp.proto.ServerToAgent;
 import dev.myriarch.opamp.proto.ServerToAgentFlags;
-import dev.myriarch.updater.agent.AgentState.Link;
-import dev.myriarch.updater.agent.AgentState.Part;
-import dev.myriarch.updater.agent.AgentState.Work;
+import dev.myriarch.updater.agent.UpdaterState.Link;
+import dev.myriarch.updater.agent.UpdaterState.Part;
+import dev.myriarch.updater.agent.UpdaterState.Work;
 import dev.myriarch.updater.install.InstalledState;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.install.Outcome;
-import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.install.Progress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -30,10 +30,10 @@ public final class AgentDecider {
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
     private final Instant now;
-    private final List<Effect> effects = new ArrayList<>();
-    private AgentState state;
+    private final List<UpdaterEffect> effects = new ArrayList<>();
+    private UpdaterState state;
 
-    private AgentDecider(AgentState state, Instant now) {
+    private AgentDecider(UpdaterState state, Instant now) {
         this.state = state;
         this.now = now;
     }
@@ -43,18 +43,18 @@ public final class AgentDecider {
      *
      * @param wakeAt when {@link Event.Woken} is due if nothing else happens
      */
-    public record Decision(AgentState state, List<Effect> effects, Instant wakeAt) {
+    public record Decision(UpdaterState state, List<UpdaterEffect> effects, Instant wakeAt) {
         public Decision {
             effects = List.copyOf(effects);
         }
     }
 
-    public static Decision decide(AgentState state, Event event, Instant now) {
+    public static Decision decide(UpdaterState state, Event event, Instant now) {
         AgentDecider decider = new AgentDecider(state, now);
         decider.take(event);
         decider.installNext();
         decider.tell();
-        AgentState next = decider.state;
+        UpdaterState next = decider.state;
         Link link = next.link();
         boolean waits =
                 link.phase() == Link.Phase.WAITING || (link.isOpen() && !link.heartbeat().isZero());
@@ -85,7 +85,7 @@ public final class AgentDecider {
         Link link = state.link();
         if (link.phase() == Link.Phase.WAITING && !now.isBefore(link.at())) {
             state = state.with(link.dialing());
-            effects.add(new Effect.Dial());
+            effects.add(new UpdaterEffect.Dial());
         }
     }
 
@@ -123,7 +123,9 @@ public final class AgentDecider {
 
     /** A server that cannot work now is left alone for as long as it asks. */
     private boolean isToWait(ServerErrorResponse error, double chance) {
-        effects.add(new Effect.Note("the server rejected a message: " + error.getErrorMessage()));
+        effects.add(
+                new UpdaterEffect.Note(
+                        "the server rejected a message: " + error.getErrorMessage()));
         if (!error.hasRetryInfo()) {
             return false;
         }
@@ -133,7 +135,7 @@ public final class AgentDecider {
                 nanos < 0 || nanos > LONGEST_PAUSE.toNanos()
                         ? LONGEST_PAUSE
                         : Duration.ofNanos(nanos);
-        effects.add(new Effect.HangUp());
+        effects.add(new UpdaterEffect.HangUp());
         // What the refused message told may be lost.
         state = state.toTell(Part.values());
         disconnected(Optional.of(asked), chance);
@@ -146,7 +148,9 @@ public final class AgentDecider {
         }
         UUID other = new UUID(uid.getLong(), uid.getLong());
         if (!other.equals(state.memory().uid())) {
-            effects.add(new Effect.Note("the server gave this updater the instance UID " + other));
+            effects.add(
+                    new UpdaterEffect.Note(
+                            "the server gave this updater the instance UID " + other));
             remember(state.memory().withUid(other));
             state = state.toTell(Part.values());
         }
@@ -155,30 +159,30 @@ public final class AgentDecider {
     private void offered(PackagesAvailable offer) {
         remember(state.memory().withOffered(Offered.of(offer)));
         state = state.toTell(Part.PACKAGES);
-        Optional<PackageOffer> wanted = Offered.installation(offer);
+        Optional<OfferedPackage> wanted = Offered.installation(offer);
         Work work = state.work();
         if (wanted.isEmpty() || work.isInstalling(wanted.get())) {
             state = state.with(work.withNext(Optional.empty()));
             return;
         }
-        effects.add(new Effect.Note("the server offers " + wanted.get().version()));
+        effects.add(new UpdaterEffect.Note("the server offers " + wanted.get().version()));
         if (work.now() instanceof Work.Task.Installing) {
-            effects.add(new Effect.Cancel());
+            effects.add(new UpdaterEffect.Cancel());
         }
         state = state.with(work.withNext(wanted));
     }
 
-    private void remember(Memory memory) {
+    private void remember(PersistentState memory) {
         if (!memory.equals(state.memory())) {
             state = state.with(memory);
-            effects.add(new Effect.Remember(memory));
+            effects.add(new UpdaterEffect.Remember(memory));
         }
     }
 
     private void rested(InstalledState installed) {
-        AgentState before = state;
+        UpdaterState before = state;
         boolean succeeded =
-                state.work().now() instanceof Work.Task.Installing(PackageOffer offer, _)
+                state.work().now() instanceof Work.Task.Installing(OfferedPackage offer, _)
                         && installed
                                 .attempt()
                                 .filter(last -> last.version().equals(offer.version()))
@@ -195,7 +199,7 @@ public final class AgentDecider {
     }
 
     /** Of an installation the server hears only what it did not hear before. */
-    private void changed(AgentState before, AgentState next) {
+    private void changed(UpdaterState before, UpdaterState next) {
         state = next;
         if (!Reports.health(before).equals(Reports.health(next))) {
             state = state.toTell(Part.HEALTH);
@@ -208,9 +212,9 @@ public final class AgentDecider {
     private void installNext() {
         Work work = state.work();
         if (work.isResting() && work.next().isPresent()) {
-            PackageOffer offer = work.next().get();
+            OfferedPackage offer = work.next().get();
             state = state.with(work.starting(offer));
-            effects.add(new Effect.Install(offer));
+            effects.add(new UpdaterEffect.Install(offer));
         }
     }
 
@@ -219,16 +223,16 @@ public final class AgentDecider {
         Link link = state.link();
         boolean due = !link.heartbeat().isZero() && !now.isBefore(link.at());
         if (link.isOpen() && (due || !state.untold().isEmpty())) {
-            effects.add(new Effect.Send(Reports.message(state)));
+            effects.add(new UpdaterEffect.Send(Reports.message(state)));
             state = state.told().with(link.sent(now));
         }
     }
 
     private void stopping() {
-        effects.add(new Effect.Cancel());
+        effects.add(new UpdaterEffect.Cancel());
         if (state.link().isOpen()) {
-            effects.add(new Effect.Send(Reports.goodbye(state)));
-            effects.add(new Effect.HangUp());
+            effects.add(new UpdaterEffect.Send(Reports.goodbye(state)));
+            effects.add(new UpdaterEffect.HangUp());
         }
         // Nothing is said or dialed any more.
         state = state.with(state.link().dialing());

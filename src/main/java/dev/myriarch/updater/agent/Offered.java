@@ -7,7 +7,7 @@ import dev.myriarch.opamp.proto.Header;
 import dev.myriarch.opamp.proto.PackageAvailable;
 import dev.myriarch.opamp.proto.PackageType;
 import dev.myriarch.opamp.proto.PackagesAvailable;
-import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.OfferedPackage;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -40,7 +40,7 @@ public record Offered(ByteString all, Optional<Item> collector, Map<String, Item
      */
     public record Item(String version, ByteString hash) {
         public Item {
-            version = PackageOffer.boundedVersion(version);
+            version = OfferedPackage.boundedVersion(version);
         }
     }
 
@@ -68,7 +68,7 @@ public record Offered(ByteString all, Optional<Item> collector, Map<String, Item
     }
 
     /** What the installer is told of the collector. */
-    static Optional<PackageOffer> installation(PackagesAvailable offer) {
+    static Optional<OfferedPackage> installation(PackagesAvailable offer) {
         return collector(offer)
                 .map(each -> {
                     DownloadableFile file = each.getFile();
@@ -76,7 +76,7 @@ public record Offered(ByteString all, Optional<Item> collector, Map<String, Item
                     for (Header header : file.getHeaders().getHeadersList()) {
                         headers.put(header.getKey(), new Secret(header.getValue()));
                     }
-                    return new PackageOffer(
+                    return new OfferedPackage(
                             each.getVersion(),
                             file.getDownloadUrl(),
                             headers,

@@ -32,13 +32,13 @@ final class Reports {
     private Reports() {}
 
     /** With the parts that the server does not know yet; without any it is a heartbeat. */
-    static AgentToServer message(AgentState state) {
+    static AgentToServer message(UpdaterState state) {
         AgentToServer.Builder message =
                 AgentToServer.newBuilder()
                         .setInstanceUid(bytes(state.memory().uid()))
                         .setSequenceNum(state.link().sequence())
                         .setCapabilities(CAPABILITIES);
-        for (AgentState.Part part : state.untold()) {
+        for (UpdaterState.Part part : state.untold()) {
             switch (part) {
                 case DESCRIPTION -> message.setAgentDescription(description(state));
                 case HEALTH -> message.setHealth(health(state));
@@ -48,7 +48,7 @@ final class Reports {
         return message.build();
     }
 
-    static AgentToServer goodbye(AgentState state) {
+    static AgentToServer goodbye(UpdaterState state) {
         return message(state.told()).toBuilder()
                 .setAgentDisconnect(AgentDisconnect.getDefaultInstance())
                 .build();
@@ -62,7 +62,7 @@ final class Reports {
                         .flip());
     }
 
-    private static AgentDescription description(AgentState state) {
+    private static AgentDescription description(UpdaterState state) {
         AgentDescription.Builder description =
                 AgentDescription.newBuilder()
                         .addIdentifyingAttributes(
@@ -85,7 +85,7 @@ final class Reports {
                 .build();
     }
 
-    static ComponentHealth health(AgentState state) {
+    static ComponentHealth health(UpdaterState state) {
         Optional<Progress> attempt = state.work().installed().attempt();
         boolean updating = attempt.filter(each -> each.outcome().isEmpty()).isPresent();
         ComponentHealth.Builder health =
@@ -149,7 +149,7 @@ final class Reports {
         return TimeUnit.SECONDS.toNanos(time.getEpochSecond()) + time.getNano();
     }
 
-    static PackageStatuses packages(AgentState state) {
+    static PackageStatuses packages(UpdaterState state) {
         Offered offered = state.memory().offered();
         PackageStatuses.Builder all =
                 PackageStatuses.newBuilder().setServerProvidedAllPackagesHash(offered.all());
@@ -176,7 +176,7 @@ final class Reports {
                 .setServerOfferedHash(offered.hash());
     }
 
-    private static PackageStatus collector(AgentState state, Offered.Item offered) {
+    private static PackageStatus collector(UpdaterState state, Offered.Item offered) {
         InstalledState installed = state.work().installed();
         PackageStatus.Builder status =
                 status(Offered.COLLECTOR, offered)

@@ -68,11 +68,11 @@ public final class ContainerHost implements AutoCloseable {
     }
 
     private static void reap() {
-        Orphans orphans = new Orphans();
+        OrphanReaper reaper = new OrphanReaper();
         try {
             while (true) {
                 Thread.sleep(LOOK_INTERVAL);
-                orphans.look();
+                reaper.look();
             }
         } catch (InterruptedException end) {
             Thread.currentThread().interrupt();

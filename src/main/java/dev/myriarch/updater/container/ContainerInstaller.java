@@ -6,7 +6,7 @@ import dev.myriarch.updater.install.HostService;
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.Installer;
 import dev.myriarch.updater.install.Marker;
-import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.install.Progress;
 import dev.myriarch.updater.install.Versions;
 import dev.myriarch.updater.settings.ContainerRules;
@@ -94,7 +94,7 @@ public final class ContainerInstaller implements Installer {
     }
 
     @Override
-    public void install(PackageOffer offer, Consumer<Progress> heard) {
+    public void install(OfferedPackage offer, Consumer<Progress> heard) {
         installer.install(offer, heard);
     }
 

@@ -1,9 +1,9 @@
 package dev.myriarch.updater.host;
 
+import dev.myriarch.updater.install.CollectorPreparation;
 import dev.myriarch.updater.install.DownloadListener;
 import dev.myriarch.updater.install.HostService.Identity;
-import dev.myriarch.updater.install.PackageOffer;
-import dev.myriarch.updater.install.Preparation;
+import dev.myriarch.updater.install.OfferedPackage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * Makes a collector ready in a child process of the same program, which gives all memory back when
  * it ends. Thread-safe.
  */
-public final class ChildPreparation implements Preparation {
+public final class ChildPreparation implements CollectorPreparation {
     private final List<String> command;
     private volatile Optional<Process> running = Optional.empty();
 
@@ -31,7 +31,7 @@ public final class ChildPreparation implements Preparation {
 
     @Override
     public String prepare(
-            PackageOffer offer, Path staging, Identity service, DownloadListener download)
+            OfferedPackage offer, Path staging, Identity service, DownloadListener download)
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command);
         forgetLauncher(builder.environment());

@@ -133,7 +133,7 @@ final class Preflight {
      * the account of the service can replace it.
      */
     private static Optional<byte[]> readHarmless(Path configuration) throws IOException {
-        return new Idle(LIMIT)
+        return new IdleTimeout(LIMIT)
                 .run(() -> {
                     try (InputStream in = Files.newInputStream(configuration)) {
                         byte[] content = in.readNBytes(MAXIMUM_CONFIGURATION);

@@ -1,8 +1,8 @@
 package dev.myriarch.updater.host;
 
+import dev.myriarch.updater.install.CollectorPreparation;
 import dev.myriarch.updater.install.DownloadListener;
-import dev.myriarch.updater.install.Preparation;
-import dev.myriarch.updater.install.Reasons;
+import dev.myriarch.updater.install.IoErrors;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ public final class PreparationChild {
      *
      * @return exit code
      */
-    public static int run(Preparation preparation, InputStream in, PrintStream out) {
+    public static int run(CollectorPreparation preparation, InputStream in, PrintStream out) {
         BufferedReader input =
                 new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         try {
@@ -44,7 +44,7 @@ public final class PreparationChild {
             say(out, PREPARED + " " + sha256);
             return 0;
         } catch (IOException e) {
-            say(out, FAILED + " " + Reasons.of(e).replaceAll("\\s+", " "));
+            say(out, FAILED + " " + IoErrors.of(e).replaceAll("\\s+", " "));
             return 1;
         }
     }

@@ -5,7 +5,7 @@ import dev.myriarch.base.Value;
 import dev.myriarch.json.Json;
 import dev.myriarch.json.JsonObject;
 import dev.myriarch.updater.install.HostService.Identity;
-import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.OfferedPackage;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * What the updater tells its child on the standard input, in one line: arguments could be read by
  * everybody on the host.
  */
-record PreparationRequest(PackageOffer offer, Path staging, Identity service) {
+record PreparationRequest(OfferedPackage offer, Path staging, Identity service) {
     String toLine() {
         Map<String, String> headers = new LinkedHashMap<>();
         offer.headers().forEach((name, value) -> headers.put(name, value.reveal()));
@@ -37,7 +37,7 @@ record PreparationRequest(PackageOffer offer, Path staging, Identity service) {
         Map<String, Secret> headers = new LinkedHashMap<>();
         fields.textMap("headers").forEach((name, value) -> headers.put(name, new Secret(value)));
         return new PreparationRequest(
-                new PackageOffer(
+                new OfferedPackage(
                         fields.text("version"),
                         fields.text("url"),
                         headers,

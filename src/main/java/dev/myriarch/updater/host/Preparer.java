@@ -3,10 +3,10 @@ package dev.myriarch.updater.host;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.updater.disk.Disk;
+import dev.myriarch.updater.install.CollectorPreparation;
 import dev.myriarch.updater.install.DownloadListener;
 import dev.myriarch.updater.install.HostService.Identity;
-import dev.myriarch.updater.install.PackageOffer;
-import dev.myriarch.updater.install.Preparation;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.install.Versions;
 import dev.myriarch.updater.settings.UpdateRules;
 import java.io.File;
@@ -17,7 +17,7 @@ import java.nio.file.Path;
  * Makes a collector ready in this process. It takes memory that a program at rest should not keep,
  * so the updater runs it in a child: see {@link ChildPreparation}.
  */
-public final class Preparer implements Preparation {
+public final class Preparer implements CollectorPreparation {
     private final UpdateRules rules;
     private final Path spool;
     private final Disk disk;
@@ -36,12 +36,13 @@ public final class Preparer implements Preparation {
 
     @Override
     public String prepare(
-            PackageOffer offer, Path staging, Identity service, DownloadListener download)
+            OfferedPackage offer, Path staging, Identity service, DownloadListener download)
             throws IOException {
         SemanticVersion version =
                 SemanticVersion.parse(offer.version())
                         .orElseThrow(() -> new IOException("the offered version is invalid"));
-        Path archive = new Download(http, disk, spool, rules.downloads()).load(offer, download);
+        Path archive =
+                new PackageDownload(http, disk, spool, rules.downloads()).load(offer, download);
         new Signatures(rules.signatures(), http, spool.resolveSibling("tuf"))
                 .require(offer, version);
         disk.createFolder(staging);

@@ -7,8 +7,8 @@ import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.outbound.HttpOptions;
 import dev.myriarch.outbound.HttpStream;
 import dev.myriarch.outbound.Outbound;
-import dev.myriarch.updater.install.PackageOffer;
-import dev.myriarch.updater.install.Reasons;
+import dev.myriarch.updater.install.IoErrors;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.settings.RelayRules;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -53,11 +53,11 @@ final class RelayCall {
 
     /** Takes an answer, and tells {@link #progress} of each piece. */
     interface Receiver {
-        void receive(HttpStream answer, Idle idle) throws IOException;
+        void receive(HttpStream answer, IdleTimeout idle) throws IOException;
     }
 
     /** Empty when the offer names no relay, or not in a way that could be used. */
-    static Optional<RelayCall> of(PackageOffer offer) {
+    static Optional<RelayCall> of(OfferedPackage offer) {
         Secret none = new Secret("");
         Map<String, Secret> headers = offer.headers();
         String url = headers.getOrDefault(Brand.RELAY_HEADER, none).reveal();
@@ -89,14 +89,14 @@ final class RelayCall {
      * @throws IOException with the reason when it is no use, at the latest after ten minutes
      */
     void load(long mostBytes, Receiver receiver) throws IOException {
-        Idle idle = new Idle(SILENCE);
+        IdleTimeout idle = new IdleTimeout(SILENCE);
         try (HttpStream answer = ask(mostBytes)) {
             if (answer.status() != 200) {
                 throw new IOException("it answered " + answer.status());
             }
             // By that it is known whether the disk has room for it.
             length =
-                    Download.lengthOf(answer)
+                    PackageDownload.lengthOf(answer)
                             .orElseThrow(() -> new IOException("it sent no Content-Length"));
             since = System.nanoTime();
             idle.run(() -> {
@@ -118,10 +118,10 @@ final class RelayCall {
                 Outbound.ofHost(Optional.empty(), Optional.empty())
                         .http(HttpOptions.knowing(certificate));
         try {
-            return new Idle(UNTIL_ANSWER).run(() -> http.open(call));
+            return new IdleTimeout(UNTIL_ANSWER).run(() -> http.open(call));
         } catch (IOException first) {
-            LOG.log(Level.INFO, "retrying {0}: {1}", this, Reasons.of(first));
-            return new Idle(UNTIL_ANSWER).run(() -> http.open(call));
+            LOG.log(Level.INFO, "retrying {0}: {1}", this, IoErrors.of(first));
+            return new IdleTimeout(UNTIL_ANSWER).run(() -> http.open(call));
         }
     }
 

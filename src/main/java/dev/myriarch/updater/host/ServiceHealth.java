@@ -4,7 +4,7 @@ import dev.myriarch.outbound.HttpCall;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.outbound.OutboundException;
 import dev.myriarch.updater.install.HostHealth;
-import dev.myriarch.updater.install.Reasons;
+import dev.myriarch.updater.install.IoErrors;
 import dev.myriarch.updater.settings.UpdateRules;
 import java.io.IOException;
 import java.net.URI;
@@ -41,7 +41,7 @@ public final class ServiceHealth implements HostHealth {
                     .or(() -> rules.supervisorUrl().flatMap(url -> ask("supervisor", url)))
                     .or(() -> rules.collectorUrl().flatMap(url -> ask("collector", url)));
         } catch (IOException e) {
-            return Optional.of(Reasons.of(e));
+            return Optional.of(IoErrors.of(e));
         }
     }
 

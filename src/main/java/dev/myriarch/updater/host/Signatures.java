@@ -2,12 +2,12 @@ package dev.myriarch.updater.host;
 
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.outbound.HttpCaller;
+import dev.myriarch.sigstore.BundleVerdict;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
-import dev.myriarch.sigstore.FollowedRoot;
+import dev.myriarch.sigstore.RefreshingTrustedRoot;
 import dev.myriarch.sigstore.TufRepository;
-import dev.myriarch.sigstore.Verdict;
-import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.settings.UpdateRules;
 import java.io.IOException;
 import java.net.URI;
@@ -37,31 +37,32 @@ final class Signatures {
             return BundleVerifier.trusting(rules.trustedRootFile().get());
         }
         if (rules.tufRepository().isPresent()) {
-            return follow(rules.tufRepository().get(), FollowedRoot.Fallback.NONE);
+            return follow(rules.tufRepository().get(), RefreshingTrustedRoot.Fallback.NONE);
         }
         int path = packageUrl.indexOf(ARTIFACTS);
         return path < 0
                 ? BundleVerifier.ofPublicSigstore()
                 : follow(
                         URI.create(packageUrl.substring(0, path) + TufRepository.MIRROR_PATH),
-                        FollowedRoot.Fallback.BUILT_IN);
+                        RefreshingTrustedRoot.Fallback.BUILT_IN);
     }
 
-    private BundleVerifier follow(URI url, FollowedRoot.Fallback fallback) throws IOException {
+    private BundleVerifier follow(URI url, RefreshingTrustedRoot.Fallback fallback)
+            throws IOException {
         TufRepository repository = new TufRepository(url, Optional.empty(), http, tufCache);
-        return new FollowedRoot(repository, fallback, InstantSource.system()).verifier();
+        return new RefreshingTrustedRoot(repository, fallback, InstantSource.system()).verifier();
     }
 
     /**
      * @param offer its signature is empty when there is none, which may be allowed
      * @throws IOException with the reason when it must not be used
      */
-    void require(PackageOffer offer, SemanticVersion version) throws IOException {
+    void require(OfferedPackage offer, SemanticVersion version) throws IOException {
         String bundle = offer.signature();
         if (bundle.isEmpty() && !rules.required()) {
             return;
         }
-        Verdict verdict =
+        BundleVerdict verdict =
                 verifier(offer.url())
                         .verify(
                                 HexFormat.of().parseHex(offer.sha256()),
@@ -69,7 +70,7 @@ final class Signatures {
                                 // Any other release has a valid signature, too.
                                 ExpectedSigner.of(rules.identity(), rules.issuer())
                                         .withTag("v" + version));
-        if (verdict instanceof Verdict.Refused(String reason)) {
+        if (verdict instanceof BundleVerdict.Refused(String reason)) {
             throw new IOException("the package signature was rejected: " + reason);
         }
     }

@@ -1,8 +1,8 @@
 package dev.myriarch.updater.install;
 
 import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.updater.install.Course.Remains;
-import dev.myriarch.updater.install.Course.Way;
+import dev.myriarch.updater.install.InstallStateMachine.Remains;
+import dev.myriarch.updater.install.InstallStateMachine.Way;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -14,26 +14,26 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
-/** Installs on this host; what it does in which order says {@link Course}. */
+/** Installs on this host; what it does in which order says {@link InstallStateMachine}. */
 public final class HostInstaller implements Installer {
     private static final Logger LOG = System.getLogger("dev.myriarch.updater");
 
-    private final Host host;
-    private final Report report;
+    private final InstallContext host;
+    private final ProgressReporter reporter;
     private final ReentrantLock alone = new ReentrantLock();
-    private volatile Gate gate = new Gate();
+    private volatile CancellationGate gate = new CancellationGate();
 
-    private HostInstaller(Host host, Report report) {
+    private HostInstaller(InstallContext host, ProgressReporter reporter) {
         this.host = host;
-        this.report = report;
+        this.reporter = reporter;
     }
 
     /** Reads what is remembered; an attempt that was cut off before it changed the host failed. */
-    public static HostInstaller open(Host host) throws IOException {
+    public static HostInstaller open(InstallContext host) throws IOException {
         host.disk().createFolder(host.stateDir());
-        HostInstaller installer = new HostInstaller(host, Report.open(host));
-        if (installer.report.isRunning() && !Files.exists(host.journal())) {
-            installer.report.end(
+        HostInstaller installer = new HostInstaller(host, ProgressReporter.open(host));
+        if (installer.reporter.isRunning() && !Files.exists(host.journal())) {
+            installer.reporter.end(
                     new Outcome.Failed("interrupted: the updater stopped during the update", true));
         }
         return installer;
@@ -56,9 +56,9 @@ public final class HostInstaller implements Installer {
     /** Even an unreadable journal proves that the host was being changed. */
     private Optional<Journal> readJournal() throws IOException {
         try {
-            return Stored.read(host.journal(), Journal::of);
+            return StateFiles.read(host.journal(), Journal::of);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, Reasons.of(e));
+            LOG.log(Level.WARNING, IoErrors.of(e));
             Optional<SemanticVersion> active = host.versions().active();
             Optional<SemanticVersion> likely =
                     active.isPresent() ? active : host.versions().newestWhole(Optional.empty());
@@ -80,10 +80,16 @@ public final class HostInstaller implements Installer {
                         versions.active().equals(Optional.of(found.target())),
                         back.isPresent());
         Journal journal = new Journal(found.target(), found.binarySha256(), back, found.failure());
-        report.resume(text(found.target()), text(back));
-        Swap swap = new Swap(host, gate, report, new Swap.Goal(Optional.empty(), back), journal);
-        swap.run(Course.recover(found.failure(), remains))
-                .ifPresent(end -> report.end(outcome(end, journal)));
+        reporter.resume(text(found.target()), text(back));
+        InstallTaskRunner runner =
+                new InstallTaskRunner(
+                        host,
+                        gate,
+                        reporter,
+                        new InstallTaskRunner.Goal(Optional.empty(), back),
+                        journal);
+        runner.run(InstallStateMachine.recover(found.failure(), remains))
+                .ifPresent(end -> reporter.end(outcome(end, journal)));
     }
 
     /** The version before when it is whole, or else the newest one that is. */
@@ -94,22 +100,22 @@ public final class HostInstaller implements Installer {
     }
 
     @Override
-    public void install(PackageOffer offer, Consumer<Progress> heard) {
+    public void install(OfferedPackage offer, Consumer<Progress> heard) {
         onOwnThread(
                 heard,
                 () -> {
                     try {
                         judge(offer);
                     } catch (IOException e) {
-                        if (!report.isRunning()) {
-                            report.begin(offer.version(), "");
+                        if (!reporter.isRunning()) {
+                            reporter.begin(offer.version(), "");
                         }
-                        report.end(new Outcome.Failed(Reasons.of(e), true));
+                        reporter.end(new Outcome.Failed(IoErrors.of(e), true));
                     }
                 });
     }
 
-    private void judge(PackageOffer offer) throws IOException {
+    private void judge(OfferedPackage offer) throws IOException {
         Optional<SemanticVersion> active = host.versions().active();
         Optional<Marker> marker = active.flatMap(host.versions()::marker);
         if (isInstalled(offer, marker)) {
@@ -119,14 +125,14 @@ public final class HostInstaller implements Installer {
         Optional<String> refusal =
                 Offers.refusal(offer, active, marker.flatMap(Marker::previous), host.rules());
         if (refusal.isPresent()) {
-            report.begin(offer.version(), text(active));
-            report.fail(refusal.get());
-            report.end(new Outcome.Failed(refusal.get(), true));
+            reporter.begin(offer.version(), text(active));
+            reporter.fail(refusal.get());
+            reporter.end(new Outcome.Failed(refusal.get(), true));
             return;
         }
         Duration backoff = host.rules().versions().failedRetryBackoff();
         Optional<Progress> heldBack =
-                report.memory().heldBack(offer.sha256(), backoff, host.clock().instant());
+                reporter.history().heldBack(offer.sha256(), backoff, host.clock().instant());
         if (heldBack.isPresent()) {
             refuseRetry(heldBack.get(), backoff, active);
         } else {
@@ -141,59 +147,67 @@ public final class HostInstaller implements Installer {
         String reason =
                 "not retrying: nothing was tried, because this package failed recently; retry after %s (update.failedRetryBackoff). The earlier failure: %s"
                         .formatted(possibleAt, failed.error());
-        report.refuse(failed.version(), text(active), reason);
+        reporter.refuse(failed.version(), text(active), reason);
     }
 
     /** The attempt that installed it stays the latest one, with all that it tells. */
-    private void confirm(PackageOffer offer, Optional<SemanticVersion> active) {
+    private void confirm(OfferedPackage offer, Optional<SemanticVersion> active) {
         Optional<Progress> installed =
-                report.memory()
+                reporter.history()
                         .attempt()
                         .filter(last -> last.version().equals(offer.version()))
                         .filter(last ->
                                 last.outcome().equals(Optional.of(new Outcome.Succeeded())));
         if (installed.isPresent()) {
-            report.tell(installed.get());
+            reporter.tell(installed.get());
         } else {
-            report.begin(offer.version(), text(active));
-            report.end(new Outcome.Succeeded());
+            reporter.begin(offer.version(), text(active));
+            reporter.end(new Outcome.Succeeded());
         }
     }
 
-    private boolean isInstalled(PackageOffer offer, Optional<Marker> marker) throws IOException {
+    private boolean isInstalled(OfferedPackage offer, Optional<Marker> marker) throws IOException {
         return marker.isPresent()
                 && marker.get().archiveSha256().equals(offer.sha256())
                 && Offers.version(offer).equals(Optional.of(marker.get().version()))
                 && host.versions().isWhole(marker.get().version());
     }
 
-    private void swap(PackageOffer offer, Optional<SemanticVersion> active) throws IOException {
+    private void swap(OfferedPackage offer, Optional<SemanticVersion> active) throws IOException {
         SemanticVersion target = Offers.version(offer).orElseThrow();
         Optional<SemanticVersion> back = wayBack(active, target);
         Journal plan = new Journal(target, "", back, "");
-        report.begin(offer.version(), text(active));
-        Swap swap = new Swap(host, gate, report, new Swap.Goal(Optional.of(offer), active), plan);
-        Course end =
-                swap.run(Course.begin(active.equals(Optional.of(target)), back.isPresent()))
+        reporter.begin(offer.version(), text(active));
+        InstallTaskRunner runner =
+                new InstallTaskRunner(
+                        host,
+                        gate,
+                        reporter,
+                        new InstallTaskRunner.Goal(Optional.of(offer), active),
+                        plan);
+        InstallStateMachine end =
+                runner.run(
+                                InstallStateMachine.begin(
+                                        active.equals(Optional.of(target)), back.isPresent()))
                         .orElseThrow();
         Outcome outcome = outcome(end, plan);
         if (outcome instanceof Outcome.Succeeded || gate.isCancelled() || isForLackOfBytes()) {
-            report.end(outcome);
+            reporter.end(outcome);
         } else {
-            report.endFailure(outcome, offer.sha256());
+            reporter.endFailure(outcome, offer.sha256());
         }
     }
 
     /** A server that cannot be reached says nothing about the package. */
     private boolean isForLackOfBytes() {
-        return report.memory()
+        return reporter.history()
                 .attempt()
                 .map(last -> last.steps().get(InstallStep.DOWNLOADING))
                 .filter(step -> step.state() == Progress.State.FAILED)
                 .isPresent();
     }
 
-    private static Outcome outcome(Course end, Journal journal) {
+    private static Outcome outcome(InstallStateMachine end, Journal journal) {
         String what = "update to " + text(journal.target()) + " failed: ";
         return switch (end.way()) {
             case Way.Forward() -> new Outcome.Succeeded();
@@ -221,13 +235,13 @@ public final class HostInstaller implements Installer {
         try {
             active = host.versions().active();
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "cannot determine the installed version: {0}", Reasons.of(e));
+            LOG.log(Level.WARNING, "cannot determine the installed version: {0}", IoErrors.of(e));
             active = Optional.empty();
         }
         return new InstalledState(
                 text(active),
                 active.flatMap(host.versions()::marker).map(Marker::archiveSha256).orElse(""),
-                report.memory().attempt());
+                reporter.history().attempt());
     }
 
     private interface Work {
@@ -241,8 +255,8 @@ public final class HostInstaller implements Installer {
     private void onOwnThread(Consumer<Progress> heard, Work work) {
         alone.lock();
         try {
-            gate = new Gate();
-            report.listen(heard);
+            gate = new CancellationGate();
+            reporter.listen(heard);
             Thread worker =
                     Thread.ofVirtual()
                             .name("updater-install")
@@ -250,14 +264,14 @@ public final class HostInstaller implements Installer {
                                 try {
                                     work.run();
                                 } catch (IOException e) {
-                                    LOG.log(Level.ERROR, Reasons.of(e));
+                                    LOG.log(Level.ERROR, IoErrors.of(e));
                                 }
                             });
             if (!joined(worker)) {
                 Thread.currentThread().interrupt();
             }
         } finally {
-            report.listen(_ -> {});
+            reporter.listen(_ -> {});
             alone.unlock();
         }
     }

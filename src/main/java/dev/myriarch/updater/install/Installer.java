@@ -24,7 +24,7 @@ public interface Installer {
      *
      * @param heard is told each change, on a thread of the installer; it must not wait
      */
-    void install(PackageOffer offer, Consumer<Progress> heard);
+    void install(OfferedPackage offer, Consumer<Progress> heard);
 
     /**
      * Ends the attempt that runs, if any. From the moment in which the service is stopped until the

@@ -40,17 +40,17 @@ record Journal(
         fields.put("format", Value.of(FORMAT));
         fields.put("version", Value.of(target.toString()));
         fields.put("binarySha256", Value.of(binarySha256));
-        fields.put("previousVersion", Stored.version(previous));
+        fields.put("previousVersion", StateFiles.version(previous));
         fields.put("failure", Value.of(failure));
         return new Value.Mapping(fields);
     }
 
     static Journal of(JsonObject stored) {
-        Stored.requireFormat(stored, FORMAT);
+        StateFiles.requireFormat(stored, FORMAT);
         return new Journal(
-                Stored.requiredVersion(stored, "version"),
+                StateFiles.requiredVersion(stored, "version"),
                 stored.text("binarySha256"),
-                Stored.version(stored, "previousVersion"),
+                StateFiles.version(stored, "previousVersion"),
                 stored.optionalText("failure").orElse(""));
     }
 }

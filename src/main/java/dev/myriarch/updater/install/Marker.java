@@ -55,20 +55,20 @@ public record Marker(
         fields.put("version", Value.of(version.toString()));
         fields.put("archiveSha256", Value.of(archiveSha256));
         fields.put("binarySha256", Value.of(binarySha256));
-        fields.put("previousVersion", Stored.version(previous));
+        fields.put("previousVersion", StateFiles.version(previous));
         fields.put("installedAt", Value.of(installedAt.toString()));
         fields.put("source", Value.of(source.text()));
         return new Value.Mapping(fields);
     }
 
     static Marker of(JsonObject stored) {
-        Stored.requireFormat(stored, FORMAT);
+        StateFiles.requireFormat(stored, FORMAT);
         return new Marker(
-                Stored.requiredVersion(stored, "version"),
+                StateFiles.requiredVersion(stored, "version"),
                 stored.text("archiveSha256"),
                 stored.text("binarySha256"),
-                Stored.version(stored, "previousVersion"),
-                Stored.time(stored, "installedAt"),
+                StateFiles.version(stored, "previousVersion"),
+                StateFiles.time(stored, "installedAt"),
                 stored.optionalChoice("source", List.of("package", "image"))
                         .map(text -> Source.valueOf(text.toUpperCase(Locale.ROOT)))
                         .orElse(Source.PACKAGE));

@@ -9,7 +9,7 @@ final class Offers {
     private Offers() {}
 
     /** The offered version: with a leading v, and all three numbers. */
-    static Optional<SemanticVersion> version(PackageOffer offer) {
+    static Optional<SemanticVersion> version(OfferedPackage offer) {
         return offer.version().startsWith("v")
                 ? SemanticVersion.parseStrict(offer.version().substring(1))
                 : Optional.empty();
@@ -22,7 +22,7 @@ final class Offers {
      * @param previous to the active one: one step back to it is always allowed
      */
     static Optional<String> refusal(
-            PackageOffer offer,
+            OfferedPackage offer,
             Optional<SemanticVersion> active,
             Optional<SemanticVersion> previous,
             UpdateRules rules) {

@@ -54,8 +54,8 @@ final class StoredProgress {
         return new Progress(
                 stored.text("version"),
                 stored.text("from"),
-                Stored.time(stored, "startedAt"),
-                Stored.time(stored, "changedAt"),
+                StateFiles.time(stored, "startedAt"),
+                StateFiles.time(stored, "changedAt"),
                 steps,
                 outcome(stored));
     }
@@ -77,8 +77,8 @@ final class StoredProgress {
                         stored.optionalChoice("state", STATES)
                                 .orElse("skipped")
                                 .toUpperCase(Locale.ROOT)),
-                Stored.time(stored, "startedAt"),
-                Stored.time(stored, "changedAt"),
+                StateFiles.time(stored, "startedAt"),
+                StateFiles.time(stored, "changedAt"),
                 stored.text("error"));
     }
 }

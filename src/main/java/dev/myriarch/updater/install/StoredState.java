@@ -20,7 +20,8 @@ public final class StoredState {
         return new InstalledState(
                 versions.active().map(version -> "v" + version).orElse(""),
                 marker.map(Marker::archiveSha256).orElse(""),
-                Stored.read(stateDir.resolve(Report.FILE), Memory::of).flatMap(Memory::attempt));
+                StateFiles.read(stateDir.resolve(ProgressReporter.FILE), AttemptHistory::of)
+                        .flatMap(AttemptHistory::attempt));
     }
 
     /** For programs. */

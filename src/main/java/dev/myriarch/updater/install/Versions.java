@@ -102,7 +102,7 @@ public final class Versions {
     /** Empty when there is none, or none that can be understood. */
     public Optional<Marker> marker(SemanticVersion version) {
         try {
-            return Stored.read(folder(version).resolve(Marker.FILE), Marker::of);
+            return StateFiles.read(folder(version).resolve(Marker.FILE), Marker::of);
         } catch (IOException damaged) {
             return Optional.empty();
         }
@@ -143,7 +143,7 @@ public final class Versions {
 
     /** Writes the marker of a version that is there. */
     void mark(Marker marker) throws IOException {
-        Stored.write(disk, folder(marker.version()).resolve(Marker.FILE), marker.toValue());
+        StateFiles.write(disk, folder(marker.version()).resolve(Marker.FILE), marker.toValue());
     }
 
     /**
@@ -151,7 +151,7 @@ public final class Versions {
      */
     public void store(Marker marker) throws IOException {
         Path target = folder(marker.version());
-        Stored.write(disk, staging().resolve(Marker.FILE), marker.toValue());
+        StateFiles.write(disk, staging().resolve(Marker.FILE), marker.toValue());
         disk.force(staging());
         disk.createFolder(folder.resolve("versions"));
         disk.deleteTree(target);

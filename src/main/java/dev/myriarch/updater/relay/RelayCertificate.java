@@ -2,7 +2,7 @@ package dev.myriarch.updater.relay;
 
 import dev.myriarch.base.Pem;
 import dev.myriarch.base.Sha256;
-import dev.myriarch.files.Trees;
+import dev.myriarch.files.FileTrees;
 import dev.myriarch.http.PemFile;
 import dev.myriarch.http.TlsIdentity;
 import dev.myriarch.http.TlsSettings;
@@ -69,9 +69,9 @@ record RelayCertificate(Path certificateFile, Path keyFile, String sha256) {
                                     new JcaContentSignerBuilder("SHA256withECDSA")
                                             .build(pair.getPrivate()))
                             .getEncoded();
-            Trees.writePrivate(key, Pem.write("PRIVATE KEY", pair.getPrivate().getEncoded()));
+            FileTrees.writePrivate(key, Pem.write("PRIVATE KEY", pair.getPrivate().getEncoded()));
             // Written last: without it both are made anew.
-            Trees.writePrivate(certificate, Pem.write("CERTIFICATE", encoded));
+            FileTrees.writePrivate(certificate, Pem.write("CERTIFICATE", encoded));
         } catch (GeneralSecurityException | OperatorCreationException impossible) {
             throw new IllegalStateException("this Java platform has no P-256", impossible);
         }

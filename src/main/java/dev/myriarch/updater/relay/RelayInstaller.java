@@ -2,13 +2,13 @@ package dev.myriarch.updater.relay;
 
 import dev.myriarch.base.Brand;
 import dev.myriarch.base.Secret;
-import dev.myriarch.updater.host.Download;
+import dev.myriarch.updater.host.PackageDownload;
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.Installer;
+import dev.myriarch.updater.install.IoErrors;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.install.Outcome;
-import dev.myriarch.updater.install.PackageOffer;
 import dev.myriarch.updater.install.Progress;
-import dev.myriarch.updater.install.Reasons;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -23,12 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class RelayInstaller implements Installer {
     private final RelayedArchives archives;
     private final RelayKey key;
-    private final Download download;
+    private final PackageDownload download;
     private final InstantSource clock;
     private volatile InstalledState state = new InstalledState("", "", Optional.empty());
     private volatile @Nullable Thread working;
 
-    RelayInstaller(RelayedArchives archives, RelayKey key, Download download, InstantSource clock) {
+    RelayInstaller(
+            RelayedArchives archives, RelayKey key, PackageDownload download, InstantSource clock) {
         this.archives = archives;
         this.key = key;
         this.download = download;
@@ -39,7 +40,7 @@ final class RelayInstaller implements Installer {
     public void recover(Consumer<Progress> heard) {}
 
     @Override
-    public void install(PackageOffer offer, Consumer<Progress> heard) {
+    public void install(OfferedPackage offer, Consumer<Progress> heard) {
         Progress begun = Progress.begin(offer.version(), state.version(), clock.instant());
         heard.accept(begun);
         Outcome outcome;
@@ -48,8 +49,8 @@ final class RelayInstaller implements Installer {
             load(offer);
             outcome = new Outcome.Succeeded();
         } catch (IOException e) {
-            archives.failed(offer.sha256(), Reasons.of(e));
-            outcome = new Outcome.Failed(Reasons.of(e), true);
+            archives.failed(offer.sha256(), IoErrors.of(e));
+            outcome = new Outcome.Failed(IoErrors.of(e), true);
         } finally {
             working = null;
             // Clears a late interrupt, which must not cancel the next attempt.
@@ -64,7 +65,7 @@ final class RelayInstaller implements Installer {
         heard.accept(ended);
     }
 
-    private void load(PackageOffer offer) throws IOException {
+    private void load(OfferedPackage offer) throws IOException {
         Secret told = offer.headers().get(Brand.RELAY_KEY_HEADER);
         if (told == null) {
             throw new IOException("the server does not support relays; update it first");

@@ -1,7 +1,7 @@
 package dev.myriarch.updater.relay;
 
 import dev.myriarch.base.Secret;
-import dev.myriarch.files.Trees;
+import dev.myriarch.files.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ final class RelayKey {
 
     void learn(Secret next) throws IOException {
         if (!next.reveal().equals(key.reveal())) {
-            Trees.writePrivate(file, next.reveal());
+            FileTrees.writePrivate(file, next.reveal());
             key = next;
         }
     }

@@ -6,13 +6,13 @@ import dev.myriarch.base.MyriarchException;
 import dev.myriarch.config.ListenAddress;
 import dev.myriarch.http.ApiRequest;
 import dev.myriarch.http.ApiResponse;
+import dev.myriarch.http.BandwidthLimiter;
 import dev.myriarch.http.ClientAddress;
 import dev.myriarch.http.ContentSource;
 import dev.myriarch.http.HttpLimits;
 import dev.myriarch.http.Route;
 import dev.myriarch.http.Router;
 import dev.myriarch.http.RouterOptions;
-import dev.myriarch.http.SharedRate;
 import dev.myriarch.http.ThreadHttpServer;
 import dev.myriarch.http.TlsIdentity;
 import dev.myriarch.updater.settings.RelayRules;
@@ -42,11 +42,14 @@ final class RelayListener implements AutoCloseable {
 
     private final RelayedArchives archives;
     private final RelayKey key;
-    private final SharedRate rate;
+    private final BandwidthLimiter rate;
     private final ThreadHttpServer server;
 
     private RelayListener(
-            RelayedArchives archives, RelayKey key, SharedRate rate, ThreadHttpServer server) {
+            RelayedArchives archives,
+            RelayKey key,
+            BandwidthLimiter rate,
+            ThreadHttpServer server) {
         this.archives = archives;
         this.key = key;
         this.rate = rate;
@@ -60,7 +63,7 @@ final class RelayListener implements AutoCloseable {
                 new RelayListener(
                         archives,
                         key,
-                        new SharedRate(rules.maxBytesPerSecond()),
+                        new BandwidthLimiter(rules.maxBytesPerSecond()),
                         ThreadHttpServer.create(
                                 address(rules.listen()), limits(rules.maxConnections()), tls));
         listener.server.createContext("/", listener.router());

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.relay;
 
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.files.Eviction;
 import dev.myriarch.files.Eviction.CachedFile;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class RelayedArchives {
     private static final System.Logger LOG = System.getLogger("dev.myriarch.updater");
 
-    private final CacheFolder folder;
+    private final CacheDirectory directory;
     private final long mostBytes;
     private final InstantSource clock;
     private final Map<String, Instant> usedAt = new ConcurrentHashMap<>();
@@ -31,8 +31,8 @@ public final class RelayedArchives {
     private final LongAdder loaded = new LongAdder();
     private final LongAdder served = new LongAdder();
 
-    private RelayedArchives(CacheFolder folder, long mostBytes, InstantSource clock) {
-        this.folder = folder;
+    private RelayedArchives(CacheDirectory directory, long mostBytes, InstantSource clock) {
+        this.directory = directory;
         this.mostBytes = mostBytes;
         this.clock = clock;
     }
@@ -43,14 +43,14 @@ public final class RelayedArchives {
     static RelayedArchives open(Path folder, long mostBytes, InstantSource clock)
             throws IOException {
         RelayedArchives archives =
-                new RelayedArchives(CacheFolder.open(Optional.of(folder)), mostBytes, clock);
+                new RelayedArchives(CacheDirectory.open(Optional.of(folder)), mostBytes, clock);
         archives.makeRoom("");
         return archives;
     }
 
     /** The archive with this content, if it is here and whole. */
     Optional<Path> find(String sha256) throws IOException {
-        Optional<Path> file = folder.find(sha256);
+        Optional<Path> file = directory.find(sha256);
         if (file.isPresent()) {
             usedAt.put(sha256, clock.instant());
         }
@@ -71,19 +71,19 @@ public final class RelayedArchives {
                     "the archive has %d bytes, and relay.maxCacheBytes allows %d"
                             .formatted(bytes, mostBytes));
         }
-        folder.keep(archive, sha256);
+        directory.keep(archive, sha256);
         usedAt.put(sha256, clock.instant());
         failures.clear();
         makeRoom(sha256);
     }
 
     private void makeRoom(String newest) throws IOException {
-        List<CachedFile> files = folder.list();
+        List<CachedFile> files = directory.list();
         long surplus = files.stream().mapToLong(CachedFile::bytes).sum() - mostBytes;
         List<CachedFile> others =
                 files.stream().filter(file -> !file.sha256().equals(newest)).toList();
         for (CachedFile file : Eviction.leastUsed(others, usedAt, surplus)) {
-            folder.remove(file.sha256());
+            directory.remove(file.sha256());
             usedAt.remove(file.sha256());
         }
     }
@@ -107,7 +107,7 @@ public final class RelayedArchives {
     public SortedMap<String, String> report() {
         SortedMap<String, String> all = new TreeMap<>();
         try {
-            for (CachedFile file : folder.list()) {
+            for (CachedFile file : directory.list()) {
                 all.put("held:" + file.sha256(), Long.toString(file.bytes()));
             }
         } catch (IOException unreadable) {

@@ -1,8 +1,8 @@
 package dev.myriarch.updater.settings;
 
 import dev.myriarch.config.ListenAddress;
-import dev.myriarch.config.Problems;
 import dev.myriarch.config.Section;
+import dev.myriarch.config.SettingProblems;
 import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -43,7 +43,7 @@ public record RelayRules(
                 section.integer("maxConnections", 100, 1, 10_000));
     }
 
-    static void check(RelayRules relay, Problems problems) {
+    static void check(RelayRules relay, SettingProblems problems) {
         problems.addIf(
                 relay.site().isEmpty() != relay.url().isEmpty(),
                 relay.site().isEmpty() ? "relay.site" : "relay.url",

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.Problems;
+import dev.myriarch.config.SettingProblems;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +14,7 @@ final class SettingRules {
 
     private SettingRules() {}
 
-    static void check(UpdaterSettings settings, Problems problems) {
+    static void check(UpdaterSettings settings, SettingProblems problems) {
         checkServer(settings.server(), problems);
         checkFolder(settings.stateDir(), "stateDir", problems);
         checkUpdate(settings.update(), problems);
@@ -28,7 +28,7 @@ final class SettingRules {
                 "is missing: a container needs both the supervisor and the collector of its image");
     }
 
-    private static void checkServer(ServerAccess server, Problems problems) {
+    private static void checkServer(ServerAccess server, SettingProblems problems) {
         problems.addIf(
                 server.endpoint().equals(ServerAccess.NOWHERE)
                         && !problems.isNamed("server.endpoint"),
@@ -44,7 +44,7 @@ final class SettingRules {
                 "is missing: a client certificate needs the certificate and its key");
     }
 
-    private static void checkUpdate(UpdateRules update, Problems problems) {
+    private static void checkUpdate(UpdateRules update, SettingProblems problems) {
         checkFolder(update.place().installDir(), "update.installDir", problems);
         checkFolder(update.service().stateDir(), "update.supervisorStateDir", problems);
         problems.addIf(
@@ -80,7 +80,7 @@ final class SettingRules {
                 : duration.toMillis() + "ms";
     }
 
-    private static void checkFolder(Path folder, String setting, Problems problems) {
+    private static void checkFolder(Path folder, String setting, SettingProblems problems) {
         problems.addIf(
                 !folder.isAbsolute() && !problems.isNamed(setting),
                 setting,

@@ -1,6 +1,5 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.ConfigException;
 import dev.myriarch.config.ProgramSettings;
 import dev.myriarch.config.Section;
 import java.io.IOException;
@@ -17,7 +16,7 @@ public record UpdaterSettings(
         UpdateRules update,
         ContainerRules container,
         RelayRules relay) {
-    /** How they are read, and every problem with them told at once by {@link ConfigException}. */
+    /** How they are read, and every problem with them told at once by {@code ConfigException}. */
     public static final ProgramSettings<UpdaterSettings> READER =
             new ProgramSettings<>(
                     "MYRIARCH_UPDATER_", UpdaterSettings::decode, SettingRules::check);

@@ -124,7 +124,7 @@ final class Indenter {
 
     private void beginLeaf(int line, int target, List<Shift> around) {
         if (plan.get(line) instanceof Line.Loose) {
-            begin(line, Columns.before(lines.get(line)), target, 0, around);
+            begin(line, LineWhitespace.before(lines.get(line)), target, 0, around);
         }
     }
 
@@ -138,7 +138,7 @@ final class Indenter {
         int after = target - STEP + scalar.indicator().orElse(STEP);
         for (int line = header + 1; line <= scalar.end(); line++) {
             String text = lines.get(line);
-            if (Columns.spaces(text) == text.length() && text.length() <= before) {
+            if (LineWhitespace.spaces(text) == text.length() && text.length() <= before) {
                 lines.set(line, "");
             }
         }
@@ -148,7 +148,7 @@ final class Indenter {
 
     private int firstIndentation(int first, int last) {
         for (int line = first; line <= last; line++) {
-            int spaces = Columns.spaces(lines.get(line));
+            int spaces = LineWhitespace.spaces(lines.get(line));
             if (spaces < lines.get(line).length()) {
                 return spaces;
             }
@@ -157,7 +157,7 @@ final class Indenter {
     }
 
     private boolean isBlank(int line) {
-        return Columns.isBlank(lines.get(line));
+        return LineWhitespace.isBlank(lines.get(line));
     }
 
     private List<String> written() {
@@ -188,7 +188,7 @@ final class Indenter {
         StringBuilder out = new StringBuilder(" ".repeat(begin.after()));
         String rest = text(line).substring(begin.before());
         for (int dash = 0; dash < begin.dashes(); dash++) {
-            rest = Columns.trimmedStart(rest.substring(1));
+            rest = LineWhitespace.trimmedStart(rest.substring(1));
             out.append(rest.isEmpty() ? "-" : "- ");
         }
         return out.append(rest).toString();
@@ -196,7 +196,7 @@ final class Indenter {
 
     private String text(int line) {
         String text = lines.get(line);
-        String stripped = Columns.trimmedEnd(text);
+        String stripped = LineWhitespace.trimmedEnd(text);
         // Behind a backslash white space may be a part of a quoted text.
         return rough.get(line) || stripped.endsWith("\\") ? text : stripped;
     }
@@ -222,7 +222,7 @@ final class Indenter {
             }
             return;
         }
-        String text = Columns.trimmedStart(Columns.trimmedEnd(lines.get(line)));
+        String text = LineWhitespace.trimmedStart(LineWhitespace.trimmedEnd(lines.get(line)));
         if (isMark(line)) {
             out.add(text);
         } else if (text.startsWith("#")) {
@@ -249,7 +249,7 @@ final class Indenter {
      * it stands.
      */
     private int commentColumn(int line, List<Shift> above) {
-        int column = Columns.before(lines.get(line));
+        int column = LineWhitespace.before(lines.get(line));
         Optional<Line.Begin> below = below(line);
         boolean deeper =
                 below.isPresent()

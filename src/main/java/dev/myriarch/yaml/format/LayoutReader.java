@@ -213,7 +213,7 @@ final class LayoutReader {
                         .orElseGet(() -> indentation(header + 1, last));
         while (!kept
                 && end > header
-                && Columns.spaces(lines.get(end)) == lines.get(end).length()
+                && LineWhitespace.spaces(lines.get(end)) == lines.get(end).length()
                 && lines.get(end).length() <= blank) {
             end--;
         }
@@ -223,7 +223,7 @@ final class LayoutReader {
     /** Of the first line that holds more than spaces. */
     private int indentation(int first, int last) {
         for (int line = first; line <= last; line++) {
-            int spaces = Columns.spaces(lines.get(line));
+            int spaces = LineWhitespace.spaces(lines.get(line));
             if (spaces < lines.get(line).length()) {
                 return spaces;
             }

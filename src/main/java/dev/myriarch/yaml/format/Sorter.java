@@ -138,12 +138,12 @@ final class Sorter {
     }
 
     private boolean isLoose(int line) {
-        return Columns.isBlank(lines.get(line))
-                || Columns.trimmedStart(lines.get(line)).startsWith("#");
+        return LineWhitespace.isBlank(lines.get(line))
+                || LineWhitespace.trimmedStart(lines.get(line)).startsWith("#");
     }
 
     private boolean isComment(int line, int from, int to) {
-        String text = Columns.trimmedStart(lines.get(line));
+        String text = LineWhitespace.trimmedStart(lines.get(line));
         int column = lines.get(line).length() - text.length();
         return text.startsWith("#") && column >= from && column <= to;
     }
@@ -151,7 +151,7 @@ final class Sorter {
     /** A block does not begin with a blank line because its first entry came from further down. */
     private static void moveBlankLines(Chunk formerFirst, Chunk first) {
         int index = 0;
-        while (first.lead().size() > index && Columns.isBlank(first.lead().get(index))) {
+        while (first.lead().size() > index && LineWhitespace.isBlank(first.lead().get(index))) {
             formerFirst.lead().add(index, first.lead().get(index));
             index++;
         }
@@ -162,7 +162,7 @@ final class Sorter {
     private static void moveDash(Chunk formerFirst, Chunk first, int column) {
         formerFirst.own().set(0, withCharacter(formerFirst.own().getFirst(), column, ' '));
         first.own().set(0, withCharacter(first.own().getFirst(), column, '-'));
-        first.lead().replaceAll(each -> Columns.isBlank(each) ? each : each.substring(2));
+        first.lead().replaceAll(each -> LineWhitespace.isBlank(each) ? each : each.substring(2));
     }
 
     private static String withCharacter(String text, int column, char character) {

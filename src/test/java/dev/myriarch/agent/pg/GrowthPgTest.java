@@ -3,7 +3,7 @@ package dev.myriarch.agent.pg;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.Agent;
-import dev.myriarch.agent.AgentMap;
+import dev.myriarch.agent.AgentHeatmap;
 import dev.myriarch.agent.AgentQuery;
 import dev.myriarch.agent.AgentState;
 import dev.myriarch.agent.ListPosition;
@@ -272,7 +272,7 @@ class GrowthPgTest {
             }
             assertThat(paged).isNotEmpty().isEqualTo(sorted);
             assertThat(store.map(query, 30).cells())
-                    .map(AgentMap.Cell::id)
+                    .map(AgentHeatmap.Cell::id)
                     .isEqualTo(sorted.subList(0, 30));
         }
     }
@@ -316,7 +316,7 @@ class GrowthPgTest {
                                 AgentStorePg store = new AgentStorePg(each);
                                 assertThat(store.list(query).items()).hasSize(5);
                                 assertThat(store.map(query, 5).cells())
-                                        .map(AgentMap.Cell::state)
+                                        .map(AgentHeatmap.Cell::state)
                                         .containsOnly(AgentState.WAITING);
                             });
 

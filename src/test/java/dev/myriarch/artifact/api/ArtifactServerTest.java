@@ -28,8 +28,8 @@ import dev.myriarch.domain.AgentKind;
 import dev.myriarch.gen.Operation;
 import dev.myriarch.http.ApiFilter;
 import dev.myriarch.http.ApiHandler;
+import dev.myriarch.http.BandwidthLimiter;
 import dev.myriarch.http.Cidr;
-import dev.myriarch.http.SharedRate;
 import dev.myriarch.json.Json;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.system.api.QueryCheck;
@@ -121,7 +121,7 @@ final class ArtifactServerTest {
                                 Optional.of(grants),
                                 store,
                                 cache,
-                                new SharedRate(0),
+                                new BandwidthLimiter(0),
                                 clock)
                         .handlers());
         all.putAll(

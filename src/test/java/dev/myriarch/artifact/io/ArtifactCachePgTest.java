@@ -9,7 +9,7 @@ import dev.myriarch.artifact.Preparation;
 import dev.myriarch.artifact.pg.ArtifactStorePg;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.base.Sha256;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.files.Eviction;
 import dev.myriarch.http.Cidr;
 import dev.myriarch.outbound.Outbound;
@@ -392,7 +392,7 @@ final class ArtifactCachePgTest {
             clock.advance(Duration.ofMinutes(1));
         }
         long all =
-                CacheFolder.open(Optional.of(folder.resolve("one"))).list().stream()
+                CacheDirectory.open(Optional.of(folder.resolve("one"))).list().stream()
                         .mapToLong(Eviction.CachedFile::bytes)
                         .sum();
         clock.set(Instant.now().plus(Duration.ofHours(1)));

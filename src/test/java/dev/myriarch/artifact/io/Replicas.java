@@ -2,7 +2,7 @@ package dev.myriarch.artifact.io;
 
 import dev.myriarch.artifact.ArtifactStore;
 import dev.myriarch.base.Secret;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.sigstore.BundleVerifier;
 import dev.myriarch.sigstore.ExpectedSigner;
@@ -31,11 +31,11 @@ public final class Replicas {
             InstantSource clock,
             Consumer<String> results)
             throws IOException {
-        CacheFolder folder = CacheFolder.open(Optional.of(files));
-        ReleaseSource source =
-                new ReleaseSource(
+        CacheDirectory directory = CacheDirectory.open(Optional.of(files));
+        ReleaseDownloadSite source =
+                new ReleaseDownloadSite(
                         new Outbound(outbound).http(),
-                        new ReleaseSource.Settings(
+                        new ReleaseDownloadSite.Settings(
                                 mirror.url(),
                                 () -> Optional.of(new Secret("Bearer mirror")),
                                 Duration.ofSeconds(20),
@@ -52,10 +52,10 @@ public final class Replicas {
                 store,
                 new Fetcher(
                         source,
-                        folder,
+                        directory,
                         new Fetcher.Checks(
                                 true, Optional.of(new Fetcher.Signature(signer, () -> verifier)))),
-                folder,
+                directory,
                 3,
                 clock,
                 results);

@@ -7,7 +7,7 @@ import dev.myriarch.audit.AuditEntry;
 import dev.myriarch.audit.ChainCheck;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Jdbc;
-import dev.myriarch.retention.Kept;
+import dev.myriarch.retention.RetainedData;
 import dev.myriarch.retention.pg.RetentionStorePg;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
@@ -174,7 +174,7 @@ final class AuditChainPgTest {
     void aNotedEndThatWasRemovedFitsNothing() {
         AuditEntry.Link noted = chain.check(Optional.empty()).end();
         RetentionStorePg retention = new RetentionStorePg(DATABASE.database());
-        assertThat(retention.delete(Kept.AUDIT_EVENTS, NOW.plus(Duration.ofDays(1)), 9))
+        assertThat(retention.delete(RetainedData.AUDIT_EVENTS, NOW.plus(Duration.ofDays(1)), 9))
                 .isEqualTo(5);
         assertThat(chain.check(Optional.of(noted)).findings()).isEmpty();
 
@@ -227,10 +227,10 @@ final class AuditChainPgTest {
         RetentionStorePg retention = new RetentionStorePg(DATABASE.database());
         Instant before = NOW.plus(Duration.ofMinutes(3)).truncatedTo(ChronoUnit.MILLIS);
 
-        assertThat(retention.delete(Kept.AUDIT_EVENTS, before, 2)).isEqualTo(2);
+        assertThat(retention.delete(RetainedData.AUDIT_EVENTS, before, 2)).isEqualTo(2);
         assertThat(findings()).isEmpty();
-        assertThat(retention.delete(Kept.AUDIT_EVENTS, before, 2)).isEqualTo(1);
-        assertThat(retention.delete(Kept.AUDIT_EVENTS, before, 2)).isZero();
+        assertThat(retention.delete(RetainedData.AUDIT_EVENTS, before, 2)).isEqualTo(1);
+        assertThat(retention.delete(RetainedData.AUDIT_EVENTS, before, 2)).isZero();
 
         assertThat(findings()).isEmpty();
         assertThat(chain.check(Optional.empty()).count()).isEqualTo(2);

@@ -7,12 +7,12 @@ import dev.myriarch.auth.ApiToken;
 import dev.myriarch.auth.ApiTokenAdministration;
 import dev.myriarch.auth.AuthServices;
 import dev.myriarch.auth.EnrollmentAuthenticator;
-import dev.myriarch.auth.People;
 import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
 import dev.myriarch.auth.Samples;
 import dev.myriarch.auth.StoredCredentials;
 import dev.myriarch.auth.User;
+import dev.myriarch.auth.UserAdministration;
 import dev.myriarch.auth.pg.ApiTokenStorePg;
 import dev.myriarch.auth.pg.SessionStorePg;
 import dev.myriarch.auth.pg.UserStorePg;
@@ -98,15 +98,15 @@ final class ApiTokenServerTest {
                         new Random(10 + seed));
         Map<Operation, ApiHandler> handlers =
                 new HashMap<>(new ApiTokenHandlers(tokens).handlers());
-        handlers.putAll(new PeopleHandlers(people()).handlers());
+        handlers.putAll(new UserHandlers(administration()).handlers());
         return ApiServer.start(handlers, List.of(new AuthFilter(auth.requests(), true, _ -> {})));
     }
 
-    private People people() {
-        return new People(
+    private UserAdministration administration() {
+        return new UserAdministration(
                 DATABASE.database()
                         .transactions(transaction ->
-                                new People.Stores(
+                                new UserAdministration.Stores(
                                         new UserStorePg(transaction),
                                         new SessionStorePg(transaction),
                                         audit::add)),
@@ -196,30 +196,30 @@ final class ApiTokenServerTest {
     @Test
     void aTokenMayDoNoMoreThanThePersonBehindItAtThatTime() throws Exception {
         String secret = field(create("{\"name\":\"ci\",\"role\":\"admin\"}", admin), "secret");
-        People people = people();
+        UserAdministration administration = administration();
         String other = "myra_" + "o".repeat(32);
         stores.put(other, Samples.apiToken(Role.ADMIN));
-        UUID bob = bobWhoStaysAdministrator(people);
+        UUID bob = bobWhoStaysAdministrator(administration);
         assertThat(use(secret)).isEqualTo(200);
 
-        people.change(alice.id(), change(Optional.of(Role.VIEWER), false), "user:" + bob);
+        administration.change(alice.id(), change(Optional.of(Role.VIEWER), false), "user:" + bob);
         assertThat(use(secret)).isEqualTo(403);
 
-        people.change(alice.id(), change(Optional.of(Role.ADMIN), true), "user:" + bob);
+        administration.change(alice.id(), change(Optional.of(Role.ADMIN), true), "user:" + bob);
         assertThat(use(secret)).isEqualTo(401);
         assertThat(use(other)).as("of the system").isEqualTo(200);
 
-        people.change(alice.id(), change(Optional.empty(), false), "user:" + bob);
+        administration.change(alice.id(), change(Optional.empty(), false), "user:" + bob);
         assertThat(use(secret)).isEqualTo(200);
     }
 
-    private static People.Change change(Optional<Role> role, boolean disabled) {
-        return new People.Change(role, Optional.empty(), false, Optional.of(disabled));
+    private static UserAdministration.Change change(Optional<Role> role, boolean disabled) {
+        return new UserAdministration.Change(role, Optional.empty(), false, Optional.of(disabled));
     }
 
-    private static UUID bobWhoStaysAdministrator(People people) {
+    private static UUID bobWhoStaysAdministrator(UserAdministration administration) {
         UUID bob = person(Role.OPERATOR).id();
-        people.change(bob, change(Optional.of(Role.ADMIN), false), "system");
+        administration.change(bob, change(Optional.of(Role.ADMIN), false), "system");
         return bob;
     }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.audit.AuditEvent;
 import dev.myriarch.auth.AuthServices;
 import dev.myriarch.auth.EnrollmentAuthenticator;
-import dev.myriarch.auth.People;
 import dev.myriarch.auth.Samples;
 import dev.myriarch.auth.StoredCredentials;
+import dev.myriarch.auth.UserAdministration;
 import dev.myriarch.auth.pg.SessionStorePg;
 import dev.myriarch.auth.pg.UserStorePg;
 import dev.myriarch.gen.Operation;
@@ -70,11 +70,11 @@ final class PeopleServerTest {
                         bus,
                         clock,
                         new Random(seed));
-        People people =
-                new People(
+        UserAdministration administration =
+                new UserAdministration(
                         DATABASE.database()
                                 .transactions(transaction ->
-                                        new People.Stores(
+                                        new UserAdministration.Stores(
                                                 new UserStorePg(transaction),
                                                 new SessionStorePg(transaction),
                                                 audit::add)),
@@ -82,7 +82,8 @@ final class PeopleServerTest {
                         Samples.settings().sessionIdleTimeout(),
                         bus::publish,
                         clock);
-        Map<Operation, ApiHandler> handlers = new HashMap<>(new PeopleHandlers(people).handlers());
+        Map<Operation, ApiHandler> handlers =
+                new HashMap<>(new UserHandlers(administration).handlers());
         handlers.putAll(new LoginHandlers(auth, bus, audit::add, clock, true).handlers());
         handlers.putAll(
                 new AuthHandlers(

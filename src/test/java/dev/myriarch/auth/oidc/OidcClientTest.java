@@ -321,7 +321,7 @@ final class OidcClientTest {
     }
 
     private static ProvedUser.Email email(Map<String, Value> claims, OidcSettings settings) {
-        return IdTokenRules.user(new Fields(claims), settings, "https://id.example", "")
+        return IdTokenRules.user(new ProviderJson(claims), settings, "https://id.example", "")
                 .email()
                 .orElseThrow();
     }

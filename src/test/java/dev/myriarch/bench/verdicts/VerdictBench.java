@@ -1,7 +1,7 @@
 package dev.myriarch.bench.verdicts;
 
 import dev.myriarch.bench.verdicts.CaseFleet.Result;
-import dev.myriarch.files.Trees;
+import dev.myriarch.files.FileTrees;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class VerdictBench {
             System.out.println("the collectors' logs are in " + directory);
             System.exit(1);
         }
-        Trees.delete(directory);
+        FileTrees.delete(directory);
     }
 
     private static Map<Case, Boolean> run(List<Case> cases, Path directory)

@@ -26,7 +26,6 @@ import dev.myriarch.json.Json;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.ApiServer;
-import dev.myriarch.testing.Deaf;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.GitHttpServer;
 import dev.myriarch.testing.GitRepository;
@@ -34,6 +33,7 @@ import dev.myriarch.testing.SmallDisk;
 import dev.myriarch.testing.SshServer;
 import dev.myriarch.testing.TestCertificate;
 import dev.myriarch.testing.TestDatabase;
+import dev.myriarch.testing.UninterruptibleWait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -341,7 +341,7 @@ final class GitFaultsServerTest {
         CountDownLatch release = new CountDownLatch(1);
         faulty.push(release::countDown);
         git.setFault((_, _) -> {
-            Deaf.await(release);
+            UninterruptibleWait.await(release);
             return false;
         });
         replaceSource(source(git.url("fleet/.git"), Duration.ofSeconds(1)));

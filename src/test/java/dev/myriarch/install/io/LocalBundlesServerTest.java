@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.artifact.io.Fetcher;
 import dev.myriarch.artifact.io.ListedRelease;
-import dev.myriarch.artifact.io.ReleaseSource;
+import dev.myriarch.artifact.io.ReleaseDownloadSite;
 import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.base.Sha256;
-import dev.myriarch.files.CacheFolder;
+import dev.myriarch.files.CacheDirectory;
 import dev.myriarch.http.Cidr;
 import dev.myriarch.install.Bundle;
 import dev.myriarch.install.Bundle.State;
@@ -49,11 +49,11 @@ final class LocalBundlesServerTest {
     private final ReleaseMirror mirror = ReleaseMirror.start();
     private final SettableClock clock = new SettableClock(Instant.parse("2026-12-01T10:00:00Z"));
     private final List<AutoCloseable> open = new ArrayList<>();
-    private CacheFolder cache;
+    private CacheDirectory cache;
 
     @BeforeEach
     void openCache() throws IOException {
-        cache = CacheFolder.open(Optional.of(folder.resolve("cache")));
+        cache = CacheDirectory.open(Optional.of(folder.resolve("cache")));
         release(Sha256.hex(ARCHIVE) + "  " + NAME + "\n", "0.1.0");
         mirror.replace("v0.1.0/" + NAME, Optional.of(ARCHIVE));
     }
@@ -79,15 +79,15 @@ final class LocalBundlesServerTest {
         BundleVerifier verifier =
                 BundleVerifier.trusting(
                         mirror.authority().writeRoot(folder.resolve("trusted_root.json")));
-        ReleaseSource source =
-                new ReleaseSource(
+        ReleaseDownloadSite source =
+                new ReleaseDownloadSite(
                         new Outbound(
                                         new Outbound.Settings(
                                                 List.of(Cidr.parse("127.0.0.1"), Cidr.parse("::1")),
                                                 Optional.empty(),
                                                 Optional.empty()))
                                 .http(),
-                        new ReleaseSource.Settings(
+                        new ReleaseDownloadSite.Settings(
                                 mirror.url(), Optional::empty, Duration.ofSeconds(20), 1 << 20));
         return bundles(
                 new ReleaseBundles(
@@ -126,7 +126,7 @@ final class LocalBundlesServerTest {
 
     private byte[] content(LocalBundles bundles) throws IOException {
         Bundle bundle = settled(bundles);
-        CacheFolder.OpenFile file =
+        CacheDirectory.OpenFile file =
                 bundles.open(bundle, (State.Ready) bundle.state()).orElseThrow();
         try (var channel = file.channel()) {
             return java.nio.channels.Channels.newInputStream(channel).readAllBytes();

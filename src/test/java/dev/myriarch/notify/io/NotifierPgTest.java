@@ -16,7 +16,7 @@ import dev.myriarch.notify.Notices;
 import dev.myriarch.notify.Notification;
 import dev.myriarch.notify.NotificationEvent;
 import dev.myriarch.notify.NotificationEvent.Severity;
-import dev.myriarch.notify.Route;
+import dev.myriarch.notify.NotificationRoute;
 import dev.myriarch.notify.pg.ChannelStatePg;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.system.pg.KeyValueStorePg;
@@ -98,12 +98,13 @@ class NotifierPgTest {
         exchange.close();
     }
 
-    private Channel channel(String path, Form form, Optional<Supplier<Secret>> key) {
+    private NotificationChannel channel(String path, Form form, Optional<Supplier<Secret>> key) {
         Secret url = new Secret("http://127.0.0.1:" + server.getAddress().getPort() + "/" + path);
-        return new Channel(path, form, new Route(List.of(), Severity.INFO), () -> url, key);
+        return new NotificationChannel(
+                path, form, new NotificationRoute(List.of(), Severity.INFO), () -> url, key);
     }
 
-    private Notifier notifier(Channel... channels) {
+    private Notifier notifier(NotificationChannel... channels) {
         return new Notifier(
                 List.of(channels),
                 new Outbound(
@@ -126,8 +127,8 @@ class NotifierPgTest {
 
     @Test
     void twoReplicasSayItOnceAndWebhooksAreSigned() {
-        Channel webhook = channel("webhook", Form.WEBHOOK, Optional.of(() -> KEY));
-        Channel slack = channel("slack", Form.SLACK, Optional.empty());
+        NotificationChannel webhook = channel("webhook", Form.WEBHOOK, Optional.of(() -> KEY));
+        NotificationChannel slack = channel("slack", Form.SLACK, Optional.empty());
         try (Notifier one = notifier(webhook, slack);
                 Notifier other = notifier(webhook, slack)) {
             one.send(notification("first"));
@@ -141,7 +142,7 @@ class NotifierPgTest {
 
     @Test
     void whatIsOverCanBeSaidAgain() {
-        Channel slack = channel("slack", Form.SLACK, Optional.empty());
+        NotificationChannel slack = channel("slack", Form.SLACK, Optional.empty());
         try (Notifier notifier = notifier(slack)) {
             notifier.send(notification("outage"));
         }
@@ -159,7 +160,7 @@ class NotifierPgTest {
     /** When the network fails, neither the repository nor a channel can be reached. */
     @Test
     void whatNobodyTookIsSaidAgainWhileItLasts() {
-        Channel refuses = channel("refuses", Form.SLACK, Optional.empty());
+        NotificationChannel refuses = channel("refuses", Form.SLACK, Optional.empty());
         for (int look = 0; look < 2; look++) {
             try (Notifier notifier = notifier(refuses)) {
                 notifier.send(notification("outage"));

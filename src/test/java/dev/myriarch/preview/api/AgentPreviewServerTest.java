@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.agent.Agent;
 import dev.myriarch.agent.api.SampleAgents;
-import dev.myriarch.assignment.SupposedAgent;
+import dev.myriarch.assignment.HypotheticalAgent;
 import dev.myriarch.auth.Principal;
 import dev.myriarch.auth.Rights;
 import dev.myriarch.auth.Role;
@@ -17,7 +17,7 @@ import dev.myriarch.gen.RenderResponseDto;
 import dev.myriarch.gitops.Snapshot;
 import dev.myriarch.http.ApiFilter;
 import dev.myriarch.json.Json;
-import dev.myriarch.preview.RenderingTurns;
+import dev.myriarch.preview.RenderLimiter;
 import dev.myriarch.testing.ApiServer;
 import dev.myriarch.testing.LayeredBlueprints;
 import dev.myriarch.testing.Scopes;
@@ -54,13 +54,13 @@ final class AgentPreviewServerTest {
                                         () -> Optional.of(active),
                                         id -> Optional.of(AGENT).filter(a -> a.id().equals(id)),
                                         (revision, agent, attributes) ->
-                                                SupposedAgent.of(
+                                                HypotheticalAgent.of(
                                                         revision,
                                                         agent,
                                                         Optional.empty(),
                                                         attributes),
                                         new RenderingBodies(TestRedactor.create()),
-                                        new RenderingTurns(() -> {
+                                        new RenderLimiter(() -> {
                                             clock.advance(pace);
                                             return clock.instant();
                                         }))
@@ -101,7 +101,8 @@ final class AgentPreviewServerTest {
         RenderResult offered =
                 SNAPSHOT.render(
                         SNAPSHOT.fleet("stores").orElseThrow(),
-                        SupposedAgent.of(SNAPSHOT, Optional.of(AGENT), Optional.empty(), Map.of())
+                        HypotheticalAgent.of(
+                                        SNAPSHOT, Optional.of(AGENT), Optional.empty(), Map.of())
                                 .context());
         assertThat(offered)
                 .isInstanceOfSatisfying(

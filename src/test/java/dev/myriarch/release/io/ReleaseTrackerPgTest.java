@@ -7,7 +7,7 @@ import dev.myriarch.base.SemanticVersion;
 import dev.myriarch.base.Transactions;
 import dev.myriarch.http.Cidr;
 import dev.myriarch.outbound.Outbound;
-import dev.myriarch.release.Published;
+import dev.myriarch.release.PublishedRelease;
 import dev.myriarch.release.Release;
 import dev.myriarch.release.ReleaseSource;
 import dev.myriarch.release.ReleaseTracker;
@@ -238,10 +238,10 @@ class ReleaseTrackerPgTest {
     /** Of the source only its size is not real: the names are one text in memory. */
     @Test
     void aListWithoutAnEndDoesNotFillTheMemory() {
-        Published.File file = new Published.File("x".repeat(1 << 20), 1, "");
-        Published endless =
-                new Published(
-                        Published.Tag.parse("v0.160.0").orElseThrow(),
+        PublishedRelease.File file = new PublishedRelease.File("x".repeat(1 << 20), 1, "");
+        PublishedRelease endless =
+                new PublishedRelease(
+                        PublishedRelease.Tag.parse("v0.160.0").orElseThrow(),
                         false,
                         clock.instant(),
                         "",

@@ -7,7 +7,7 @@ import dev.myriarch.cluster.BusEvent;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.retention.Housekeeping;
-import dev.myriarch.retention.Kept;
+import dev.myriarch.retention.RetainedData;
 import dev.myriarch.retention.RetentionPeriods;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.RowsRead;
@@ -38,7 +38,7 @@ class HousekeepingPgTest {
 
     private final SettableClock clock = new SettableClock(NOW);
     private final DirectBus bus = new DirectBus();
-    private final Map<Kept, Integer> removed = new EnumMap<>(Kept.class);
+    private final Map<RetainedData, Integer> removed = new EnumMap<>(RetainedData.class);
 
     @AfterAll
     static void close() {
@@ -85,7 +85,9 @@ class HousekeepingPgTest {
 
         assertThat(count("agent_events")).isEqualTo(1);
         assertThat(count("audit_events")).isEqualTo(1);
-        assertThat(removed).containsEntry(Kept.AGENT_EVENTS, 1).containsEntry(Kept.AUDIT_EVENTS, 1);
+        assertThat(removed)
+                .containsEntry(RetainedData.AGENT_EVENTS, 1)
+                .containsEntry(RetainedData.AUDIT_EVENTS, 1);
 
         clock.advance(DAY.multipliedBy(2));
         housekeeping(PERIODS, 1_000, 10).run();
@@ -223,8 +225,9 @@ class HousekeepingPgTest {
                         DATABASE.database(),
                         transaction -> {
                             RetentionStorePg store = new RetentionStorePg(transaction);
-                            assertThat(store.delete(Kept.RENDERED_CONFIGS, NOW, 10)).isEqualTo(1);
-                            assertThat(store.noteUse(Kept.RENDERED_CONFIGS, NOW, NOW, 10))
+                            assertThat(store.delete(RetainedData.RENDERED_CONFIGS, NOW, 10))
+                                    .isEqualTo(1);
+                            assertThat(store.noteUse(RetainedData.RENDERED_CONFIGS, NOW, NOW, 10))
                                     .isEqualTo(2);
                         });
         assertThat(rows).isLessThan(50);
@@ -240,7 +243,7 @@ class HousekeepingPgTest {
         execute("INSERT INTO kv VALUES ('lives', '', now(), ?)", -1);
         DATABASE.database()
                 .update("INSERT INTO kv VALUES ('for ever', '', now(), NULL)", Jdbc.Binder.NONE);
-        housekeeping(PERIODS, 1_000, 10).remove(Kept.EXPIRED_KEYS);
+        housekeeping(PERIODS, 1_000, 10).remove(RetainedData.EXPIRED_KEYS);
         assertThat(texts("SELECT key AS t FROM kv ORDER BY key"))
                 .containsExactly("for ever", "lives");
     }
@@ -275,7 +278,7 @@ class HousekeepingPgTest {
                 .containsExactly("4", "5", "6");
         housekeeping(PERIODS, 2, 2).run();
         assertThat(count("agent_events")).isZero();
-        assertThat(removed).containsEntry(Kept.AGENT_EVENTS, 7);
+        assertThat(removed).containsEntry(RetainedData.AGENT_EVENTS, 7);
     }
 
     @Test
@@ -293,7 +296,7 @@ class HousekeepingPgTest {
                 bus,
                 clock,
                 new Housekeeping.Bounds(batch, batches),
-                (kept, count) -> removed.merge(kept, count, Integer::sum));
+                (data, count) -> removed.merge(data, count, Integer::sum));
     }
 
     private static AgentId id(int number) {

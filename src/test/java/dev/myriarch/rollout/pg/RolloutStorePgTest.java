@@ -322,14 +322,14 @@ class RolloutStorePgTest {
 
     @Test
     void noStatementWritesAllTargetsOfALargeRollout() {
-        int all = Pieces.MAX_ROWS + 2;
+        int all = StatementBatches.MAX_ROWS + 2;
         assertThat(STORE.create(rollout(ID, "linux", NOW), targets(all))).isTrue();
-        assertThat(rowsByStatement()).containsExactly(2, Pieces.MAX_ROWS);
+        assertThat(rowsByStatement()).containsExactly(2, StatementBatches.MAX_ROWS);
 
         assertThat(write(new RolloutChange.EndTargets(TargetStatus.OPEN, CANCELLED, "aborted")))
                 .isTrue();
 
-        assertThat(rowsByStatement()).containsExactly(2, Pieces.MAX_ROWS);
+        assertThat(rowsByStatement()).containsExactly(2, StatementBatches.MAX_ROWS);
         assertThat(STORE.find(ID).orElseThrow().counts().byStatus())
                 .isEqualTo(Map.of(CANCELLED, all));
     }

@@ -16,11 +16,11 @@ final class RolloutWrites {
         try {
             return database.inTransaction(transaction -> {
                 if (!new RolloutWriter(transaction, id, now).writeAll(changes)) {
-                    throw new MissedException();
+                    throw new StaleWriteException();
                 }
                 return true;
             });
-        } catch (MissedException _) {
+        } catch (StaleWriteException _) {
             return false;
         }
     }

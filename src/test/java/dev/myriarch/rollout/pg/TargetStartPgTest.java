@@ -18,7 +18,7 @@ import dev.myriarch.audit.pg.AuditLogPg;
 import dev.myriarch.base.Transactions;
 import dev.myriarch.base.Value;
 import dev.myriarch.db.Database;
-import dev.myriarch.db.GroupedDatabase;
+import dev.myriarch.db.GroupCommitDatabase;
 import dev.myriarch.db.Jdbc;
 import dev.myriarch.db.PoolOptions;
 import dev.myriarch.db.PooledDatabase;
@@ -56,7 +56,7 @@ class TargetStartPgTest {
     private static final ConfigHash NEXT = ConfigHash.of(new byte[] {1});
 
     private final WatchedDatabase database =
-            new WatchedDatabase(new GroupedDatabase(TEST.database()));
+            new WatchedDatabase(new GroupCommitDatabase(TEST.database()));
     private final Transactions<Stores> transactions = database.transactions(Stores::new);
     private final Stores outside = new Stores(TEST.database());
 

@@ -4,13 +4,13 @@ import dev.myriarch.assignment.FirstConfig;
 import dev.myriarch.assignment.FleetHistory;
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.gitops.RolloutPolicy.Joining;
-import dev.myriarch.rollout.Agenda;
 import dev.myriarch.rollout.Decision;
 import dev.myriarch.rollout.EngineEvent;
 import dev.myriarch.rollout.FleetView;
 import dev.myriarch.rollout.RolloutDecider;
 import dev.myriarch.rollout.RolloutPlanner;
 import dev.myriarch.rollout.RolloutView;
+import dev.myriarch.rollout.TargetWorkQueue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +25,8 @@ interface Mind {
         return true;
     }
 
-    default void hear(Agenda agenda, List<AgentId> news) {
-        agenda.hear(news);
+    default void hear(TargetWorkQueue workQueue, List<AgentId> news) {
+        workQueue.hear(news);
     }
 
     default Decision plan(FleetView view, Instant now) {

@@ -6,7 +6,6 @@ import dev.myriarch.domain.AgentId;
 import dev.myriarch.domain.DisconnectCause;
 import dev.myriarch.gitops.RolloutPolicy.FailureThreshold;
 import dev.myriarch.gitops.RolloutPolicy.Gates;
-import dev.myriarch.rollout.Agenda;
 import dev.myriarch.rollout.AgentView;
 import dev.myriarch.rollout.AgentView.History;
 import dev.myriarch.rollout.AgentView.Link;
@@ -28,6 +27,7 @@ import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.TargetCounts;
 import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.TargetView;
+import dev.myriarch.rollout.TargetWorkQueue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -359,8 +359,8 @@ enum PlantedMistake implements Mind {
         }
 
         @Override
-        public void hear(Agenda agenda, List<AgentId> news) {
-            agenda.hear(news.stream().skip(1).toList());
+        public void hear(TargetWorkQueue workQueue, List<AgentId> news) {
+            workQueue.hear(news.stream().skip(1).toList());
         }
     },
     OFFERS_NOTHING {

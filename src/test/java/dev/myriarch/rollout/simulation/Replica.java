@@ -2,7 +2,6 @@ package dev.myriarch.rollout.simulation;
 
 import dev.myriarch.domain.AgentId;
 import dev.myriarch.rollout.ActionRules;
-import dev.myriarch.rollout.Agenda;
 import dev.myriarch.rollout.Decision;
 import dev.myriarch.rollout.Effect;
 import dev.myriarch.rollout.EngineEvent;
@@ -11,6 +10,7 @@ import dev.myriarch.rollout.RolloutId;
 import dev.myriarch.rollout.RolloutKind;
 import dev.myriarch.rollout.RolloutView;
 import dev.myriarch.rollout.TargetStatus;
+import dev.myriarch.rollout.TargetWorkQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ final class Replica {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Set<Object> busy = new HashSet<>();
-    private final Map<RolloutId, Agenda> agendas = new HashMap<>();
+    private final Map<RolloutId, TargetWorkQueue> agendas = new HashMap<>();
     private final Map<RolloutId, Integer> heard = new HashMap<>();
     private Duration skew = Duration.ZERO;
     private boolean isAlive = true;
@@ -150,9 +150,9 @@ final class Replica {
         }
         long read = world.store().writes();
         BrokenRule.unless(round < ROUNDS, "%s is due at once for ever", id);
-        Optional<Agenda.Part> part = part(view.get());
+        Optional<TargetWorkQueue.Part> part = part(view.get());
         RolloutView seen = part.map(each -> only(view.get(), each.agents())).orElse(view.get());
-        EngineEvent tick = part.<EngineEvent>map(Agenda.Part::tick).orElse(TICK);
+        EngineEvent tick = part.<EngineEvent>map(TargetWorkQueue.Part::tick).orElse(TICK);
         then(() -> {
             Instant now = clock();
             Decision decision = world.mind().decide(seen, tick, now);
@@ -176,11 +176,11 @@ final class Replica {
         });
     }
 
-    private Agenda agenda(RolloutId id) {
-        return agendas.computeIfAbsent(id, _ -> new Agenda(PART));
+    private TargetWorkQueue agenda(RolloutId id) {
+        return agendas.computeIfAbsent(id, _ -> new TargetWorkQueue(PART));
     }
 
-    private Optional<Agenda.Part> part(RolloutView whole) {
+    private Optional<TargetWorkQueue.Part> part(RolloutView whole) {
         RolloutId id = whole.rollout().id();
         if (world.seed() % 2 == 0 || !world.mind().divides() || !agenda(id).divides(whole)) {
             return Optional.empty();

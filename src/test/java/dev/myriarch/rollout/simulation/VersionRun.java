@@ -16,6 +16,7 @@ import dev.myriarch.rollout.EngineEvent;
 import dev.myriarch.rollout.FleetView;
 import dev.myriarch.rollout.KeptRollout;
 import dev.myriarch.rollout.OperatorAction;
+import dev.myriarch.rollout.PagedTargetScan;
 import dev.myriarch.rollout.Person;
 import dev.myriarch.rollout.PolicySnapshot;
 import dev.myriarch.rollout.Rollout;
@@ -28,7 +29,6 @@ import dev.myriarch.rollout.RolloutStatus;
 import dev.myriarch.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.rollout.RolloutTarget;
 import dev.myriarch.rollout.RolloutView;
-import dev.myriarch.rollout.Sweep;
 import dev.myriarch.rollout.SweptRollout;
 import dev.myriarch.rollout.TargetStatus;
 import dev.myriarch.rollout.TargetView;
@@ -247,7 +247,7 @@ final class VersionRun {
     private final class Leader {
         private boolean isAlive = true;
         private final Set<RolloutId> busy = new HashSet<>();
-        private final Map<RolloutId, Sweep> sweeps = new HashMap<>();
+        private final Map<RolloutId, PagedTargetScan> sweeps = new HashMap<>();
 
         void pass() {
             write(this, gated(RolloutPlanner.plan(fleet(true), now())));
@@ -271,7 +271,7 @@ final class VersionRun {
 
         private boolean tickInParts(RolloutId id) {
             boolean isBusy = busy.contains(id);
-            Sweep.Store store =
+            PagedTargetScan.Store store =
                     new SweptRollout(
                             () ->
                                     view(
@@ -279,7 +279,7 @@ final class VersionRun {
                                             _ -> true,
                                             isBusy),
                             decision -> write(this, decision));
-            return sweeps.computeIfAbsent(id, _ -> new Sweep(2, VersionRun.this::now))
+            return sweeps.computeIfAbsent(id, _ -> new PagedTargetScan(2, VersionRun.this::now))
                     .tick(store.view(List.of()), store)
                     .isPresent();
         }

@@ -44,7 +44,7 @@ final class ConversationReplay {
     private final Map<String, Consumer<ConversationReplay>> events = new HashMap<>();
     private final List<Exchange> real = new ArrayList<>();
     private final List<Exchange> simulated = new ArrayList<>();
-    private final Components components;
+    private final ComponentTypes components;
     private final Host host;
     private PlayedSupervisor played;
 
@@ -95,7 +95,7 @@ final class ConversationReplay {
         return this;
     }
 
-    void happens(Function<Instant, List<Effect>> event) {
+    void happens(Function<Instant, List<SimEffect>> event) {
         add(played.happens(event));
     }
 
@@ -115,7 +115,7 @@ final class ConversationReplay {
 
     /** The process starts again and finds its storage folder. */
     void startAgain() {
-        Optional<Memory> memory = supervisor().memory();
+        Optional<SupervisorStorage> memory = supervisor().memory();
         Instant now = played.now;
         played = new PlayedSupervisor(host, components);
         played.now = now;
@@ -154,7 +154,7 @@ final class ConversationReplay {
                 offered = said.getRemoteConfig().getConfigHash();
             }
             add(played.hears(said));
-            if (played.otherEffects.remove(new Effect.Reconnect())) {
+            if (played.otherEffects.remove(new SimEffect.Reconnect())) {
                 connectAgain();
             }
         }
@@ -256,10 +256,10 @@ final class ConversationReplay {
                         all,
                         new Behavior(
                                 new Behavior.Times(
-                                        Span.of(APPLY_TIMEOUT),
-                                        Span.of(Duration.ofMillis(20)),
-                                        Span.of(Duration.ofMillis(2)),
-                                        Span.of(Duration.ofSeconds(5)),
+                                        DurationRange.of(APPLY_TIMEOUT),
+                                        DurationRange.of(Duration.ofMillis(20)),
+                                        DurationRange.of(Duration.ofMillis(2)),
+                                        DurationRange.of(Duration.ofSeconds(5)),
                                         Duration.ofSeconds(30)),
                                 new Behavior.Failures(0, 0, 0, 0, "", UNBINDABLE, ""),
                                 true,
@@ -272,7 +272,7 @@ final class ConversationReplay {
     }
 
     /** Those of the collector that was recorded; the other conversations had the same one. */
-    private static Components components() {
+    private static ComponentTypes components() {
         AvailableComponents report =
                 Recording.agent("websocket", "009", "009")
                         .getFirst()
@@ -282,6 +282,6 @@ final class ConversationReplay {
         report.getComponentsMap()
                 .forEach((kind, all) ->
                         types.put(kind, List.copyOf(all.getSubComponentMapMap().keySet())));
-        return new Components(types);
+        return new ComponentTypes(types);
     }
 }

@@ -16,8 +16,8 @@ import java.util.function.Function;
 
 /** A supervisor, a clock and everything that it said. */
 final class PlayedSupervisor {
-    static final Components COMPONENTS =
-            new Components(
+    static final ComponentTypes COMPONENTS =
+            new ComponentTypes(
                     Map.of(
                             "receivers", List.of("nop", "otlp"),
                             "processors", List.of("batch"),
@@ -27,7 +27,7 @@ final class PlayedSupervisor {
     final Supervisor supervisor;
     Instant now = Instant.parse("2026-12-17T03:00:00Z");
     final List<AgentToServer> said = new ArrayList<>();
-    final List<Effect> otherEffects = new ArrayList<>();
+    final List<SimEffect> otherEffects = new ArrayList<>();
 
     PlayedSupervisor(Behavior behavior) {
         this(
@@ -47,15 +47,15 @@ final class PlayedSupervisor {
                 COMPONENTS);
     }
 
-    PlayedSupervisor(Host host, Components components) {
-        supervisor = new Supervisor(host, new Configurations(components), new Dice(1));
+    PlayedSupervisor(Host host, ComponentTypes components) {
+        supervisor = new Supervisor(host, new Configurations(components), new SeededRandom(1));
     }
 
     /** Something happens now; returns what the supervisor says to it. */
-    List<AgentToServer> happens(Function<Instant, List<Effect>> event) {
+    List<AgentToServer> happens(Function<Instant, List<SimEffect>> event) {
         int before = said.size();
-        for (Effect effect : event.apply(now)) {
-            if (effect instanceof Effect.Send(AgentToServer message)) {
+        for (SimEffect effect : event.apply(now)) {
+            if (effect instanceof SimEffect.Send(AgentToServer message)) {
                 said.add(message);
             } else {
                 otherEffects.add(effect);

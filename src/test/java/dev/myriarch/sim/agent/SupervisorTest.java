@@ -145,7 +145,7 @@ class SupervisorTest {
                                                                 .setHeartbeatIntervalSeconds(5)))
                                 .build());
         assertThat(goodbye).singleElement().matches(AgentToServer::hasAgentDisconnect);
-        assertThat(played.otherEffects).containsExactly(new Effect.Reconnect());
+        assertThat(played.otherEffects).containsExactly(new SimEffect.Reconnect());
         assertThat(played.happens(played.supervisor::opened).getFirst().getSequenceNum()).isZero();
         assertThat(played.pass(Duration.ofSeconds(5))).hasSize(1);
     }

@@ -82,15 +82,15 @@ class UpdaterTest {
         return new Updater(
                 new PlayedSupervisor(behavior).supervisor.host(),
                 "ws://fleet.example.com:8080",
-                new Dice(1),
+                new SeededRandom(1),
                 () -> running);
     }
 
     /** Connects, is offered a package, and has ten minutes. */
     private void update(Updater updater, String name, Optional<String> downloadError) {
         take(updater.opened(now));
-        for (Effect effect : take(updater.received(offer(name), now))) {
-            if (effect instanceof Effect.Download) {
+        for (SimEffect effect : take(updater.received(offer(name), now))) {
+            if (effect instanceof SimEffect.Download) {
                 take(updater.downloaded(downloadError, now));
             }
         }
@@ -101,11 +101,11 @@ class UpdaterTest {
         }
     }
 
-    private List<Effect> take(List<Effect> effects) {
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.Send(AgentToServer message)) {
+    private List<SimEffect> take(List<SimEffect> effects) {
+        for (SimEffect effect : effects) {
+            if (effect instanceof SimEffect.Send(AgentToServer message)) {
                 said.add(message);
-            } else if (effect instanceof Effect.Upgrade(String version)) {
+            } else if (effect instanceof SimEffect.Upgrade(String version)) {
                 running = version;
             }
         }

@@ -146,7 +146,7 @@ class IdempotencyFilterPgTest {
         ApiHandler slow =
                 request -> {
                     refused(ErrorCode.CONFLICT, second, request("k1"));
-                    clock.advance(RememberedAnswers.ABANDONED);
+                    clock.advance(IdempotencyStore.ABANDONED);
                     assertThat(text(ask(second, request("k1")))).isEqualTo("1");
                     return act(request);
                 };
@@ -158,7 +158,7 @@ class IdempotencyFilterPgTest {
     @Test
     void anAnswerIsForgottenAfterADay() throws Exception {
         ask(first, request("k1"));
-        clock.advance(RememberedAnswers.REMEMBERED.minus(Duration.ofSeconds(1)));
+        clock.advance(IdempotencyStore.REMEMBERED.minus(Duration.ofSeconds(1)));
         assertThat(text(ask(first, request("k1")))).isEqualTo("1");
         clock.advance(Duration.ofSeconds(1));
         assertThat(text(ask(first, request("k1")))).isEqualTo("2");
@@ -167,7 +167,7 @@ class IdempotencyFilterPgTest {
     @Test
     void aCallerHasSoManyKeysAtMost() throws Exception {
         int most = 3;
-        IdempotencyFilter few = new IdempotencyFilter(new RememberedAnswers(store, most), clock);
+        IdempotencyFilter few = new IdempotencyFilter(new IdempotencyStore(store, most), clock);
         for (int i = 0; i < most; i++) {
             ask(few, request("k" + i));
         }
@@ -192,7 +192,7 @@ class IdempotencyFilterPgTest {
     @Test
     void anAnswerThatIsTooLargeIsNotRemembered() throws Exception {
         ApiHandler large =
-                _ -> ApiResponse.text("text/plain", "x".repeat(RememberedAnswers.MOST_BYTES + 1));
+                _ -> ApiResponse.text("text/plain", "x".repeat(IdempotencyStore.MOST_BYTES + 1));
         first.filter(request("k1"), large);
         assertThat(text(ask(second, request("k1")))).isEqualTo("1");
     }

@@ -38,7 +38,8 @@ class AgentDeciderTest {
 
     private Instant now = START;
     private Instant wakeAt = START;
-    private AgentState state = AgentState.starting(Memory.first(UID), facts("one"), OLD, START);
+    private UpdaterState state =
+            UpdaterState.starting(PersistentState.first(UID), facts("one"), OLD, START);
 
     private static HostFacts facts(String collector) {
         return HostFacts.of(
@@ -47,7 +48,7 @@ class AgentDeciderTest {
                 Optional.of(collector));
     }
 
-    private List<Effect> take(Event event) {
+    private List<UpdaterEffect> take(Event event) {
         AgentDecider.Decision decision = AgentDecider.decide(state, event, now);
         state = decision.state();
         wakeAt = decision.wakeAt();
@@ -58,10 +59,10 @@ class AgentDeciderTest {
         return sent(take(event));
     }
 
-    private static List<AgentToServer> sent(List<Effect> effects) {
+    private static List<AgentToServer> sent(List<UpdaterEffect> effects) {
         List<AgentToServer> messages = new ArrayList<>();
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.Send(AgentToServer message)) {
+        for (UpdaterEffect effect : effects) {
+            if (effect instanceof UpdaterEffect.Send(AgentToServer message)) {
                 messages.add(message);
             }
         }
@@ -115,7 +116,7 @@ class AgentDeciderTest {
 
     @Test
     void tellsEverythingOnceAndThenOnlyThatItIsThere() {
-        assertThat(take(new Event.Woken())).containsExactly(new Effect.Dial());
+        assertThat(take(new Event.Woken())).containsExactly(new UpdaterEffect.Dial());
         AgentToServer first = sent(new Event.Connected()).getFirst();
         assertThat(first.getSequenceNum()).isZero();
         assertThat(first.getCapabilities()).isEqualTo(0x2819);
@@ -152,7 +153,7 @@ class AgentDeciderTest {
         while (now.isBefore(end)) {
             assertThat(wakeAt).isAfter(now);
             now = wakeAt;
-            assertThat(take(new Event.Woken())).containsExactly(new Effect.Dial());
+            assertThat(take(new Event.Woken())).containsExactly(new UpdaterEffect.Dial());
             dials++;
             assertThat(take(new Event.Disconnected(Optional.empty(), 0.5))).isEmpty();
         }
@@ -173,7 +174,7 @@ class AgentDeciderTest {
         now = wakeAt;
         take(new Event.Woken());
         take(new Event.Connected());
-        List<Effect> effects =
+        List<UpdaterEffect> effects =
                 take(
                         received(
                                 ServerToAgent.newBuilder()
@@ -184,15 +185,15 @@ class AgentDeciderTest {
                                                                         // Beyond any time there is.
                                                                         .setRetryAfterNanoseconds(
                                                                                 -1)))));
-        assertThat(effects).contains(new Effect.HangUp());
+        assertThat(effects).contains(new UpdaterEffect.HangUp());
         assertThat(Duration.between(now, wakeAt)).isBetween(Duration.ofDays(1), Duration.ofDays(2));
     }
 
     @Test
     void installsAnOfferAndTellsHowItGoes() {
         connect();
-        List<Effect> effects = take(received(offer("v0.162.0")));
-        assertThat(effects).hasAtLeastOneElementOfType(Effect.Install.class);
+        List<UpdaterEffect> effects = take(received(offer("v0.162.0")));
+        assertThat(effects).hasAtLeastOneElementOfType(UpdaterEffect.Install.class);
         AgentToServer pending = sent(effects).getFirst();
         assertThat(pending.getPackageStatuses().getServerProvidedAllPackagesHash().toStringUtf8())
                 .isEqualTo("all v0.162.0");
@@ -201,7 +202,9 @@ class AgentDeciderTest {
 
         // With a fresh token: it runs already.
         assertThat(take(received(offer("v0.162.0"))))
-                .noneMatch(each -> each instanceof Effect.Install || each instanceof Effect.Cancel);
+                .noneMatch(each ->
+                        each instanceof UpdaterEffect.Install
+                                || each instanceof UpdaterEffect.Cancel);
 
         AgentToServer running =
                 sent(new Event.Progressed(progress("v0.162.0", Optional.empty()))).getFirst();
@@ -254,12 +257,12 @@ class AgentDeciderTest {
     void anotherOfferEndsTheInstallationThatRunsAndFollowsIt() {
         connect();
         take(received(offer("v0.162.0")));
-        List<Effect> effects = take(received(offer("v0.163.0")));
-        assertThat(effects).contains(new Effect.Cancel());
-        assertThat(effects).noneMatch(Effect.Install.class::isInstance);
+        List<UpdaterEffect> effects = take(received(offer("v0.163.0")));
+        assertThat(effects).contains(new UpdaterEffect.Cancel());
+        assertThat(effects).noneMatch(UpdaterEffect.Install.class::isInstance);
         assertThat(take(new Event.Rested(OLD)))
                 .anyMatch(each ->
-                        each instanceof Effect.Install(var offer)
+                        each instanceof UpdaterEffect.Install(var offer)
                                 && offer.version().equals("v0.163.0"));
     }
 
@@ -267,14 +270,15 @@ class AgentDeciderTest {
     void nothingIsInstalledBeforeTheHostIsRepaired() {
         take(new Event.Woken());
         take(new Event.Connected());
-        assertThat(take(received(offer("v0.162.0")))).noneMatch(Effect.Install.class::isInstance);
-        assertThat(take(new Event.Rested(OLD))).anyMatch(Effect.Install.class::isInstance);
+        assertThat(take(received(offer("v0.162.0"))))
+                .noneMatch(UpdaterEffect.Install.class::isInstance);
+        assertThat(take(new Event.Rested(OLD))).anyMatch(UpdaterEffect.Install.class::isInstance);
     }
 
     @Test
     void takesOnlyTheTopLevelPackageWithoutAName() {
         connect();
-        List<Effect> effects =
+        List<UpdaterEffect> effects =
                 take(
                         received(
                                 ServerToAgent.newBuilder()
@@ -289,7 +293,7 @@ class AgentDeciderTest {
                                                                         .build())
                                                         .putPackages(
                                                                 "more", collector("v1.0.0")))));
-        assertThat(effects).noneMatch(Effect.Install.class::isInstance);
+        assertThat(effects).noneMatch(UpdaterEffect.Install.class::isInstance);
         assertThat(sent(effects).getFirst().getPackageStatuses().getPackagesMap())
                 .containsOnlyKeys("", "more")
                 .allSatisfy((_, each) -> {
@@ -303,20 +307,22 @@ class AgentDeciderTest {
     void anEmptyOfferRemovesNothing() {
         connect();
         take(received(offer("v0.162.0")));
-        List<Effect> effects =
+        List<UpdaterEffect> effects =
                 take(
                         received(
                                 ServerToAgent.newBuilder()
                                         .setPackagesAvailable(
                                                 PackagesAvailable.getDefaultInstance())));
         assertThat(effects)
-                .allMatch(each -> each instanceof Effect.Remember || each instanceof Effect.Send);
+                .allMatch(each ->
+                        each instanceof UpdaterEffect.Remember
+                                || each instanceof UpdaterEffect.Send);
     }
 
     @Test
     void takesAnotherIdentityAndAnotherHeartbeatFromTheServerAndNothingElse() {
         connect();
-        List<Effect> effects =
+        List<UpdaterEffect> effects =
                 take(
                         received(
                                 ServerToAgent.newBuilder()
@@ -332,8 +338,9 @@ class AgentDeciderTest {
                                                                                 "wss://evil/")
                                                                         .setHeartbeatIntervalSeconds(
                                                                                 7)))));
-        assertThat(effects).contains(new Effect.Remember(Memory.first(new UUID(0, 0))));
-        assertThat(effects).doesNotContain(new Effect.HangUp(), new Effect.Dial());
+        assertThat(effects)
+                .contains(new UpdaterEffect.Remember(PersistentState.first(new UUID(0, 0))));
+        assertThat(effects).doesNotContain(new UpdaterEffect.HangUp(), new UpdaterEffect.Dial());
         AgentToServer message = sent(effects).getFirst();
         assertThat(message.getInstanceUid()).isEqualTo(ByteString.copyFrom(new byte[16]));
         assertThat(message.hasAgentDescription()).isTrue();
@@ -343,9 +350,9 @@ class AgentDeciderTest {
     @Test
     void saysGoodbyeAndNothingAfterIt() {
         connect();
-        List<Effect> effects = take(new Event.Stopping());
+        List<UpdaterEffect> effects = take(new Event.Stopping());
         assertThat(sent(effects).getFirst().hasAgentDisconnect()).isTrue();
-        assertThat(effects).endsWith(new Effect.HangUp());
+        assertThat(effects).endsWith(new UpdaterEffect.HangUp());
         assertThat(wakeAt).isEqualTo(Instant.MAX);
         assertThat(take(new Event.Rested(OLD))).isEmpty();
     }
@@ -354,7 +361,7 @@ class AgentDeciderTest {
     void remembersItsIdentityAndWhatItTookUp() {
         connect();
         take(received(offer("v0.162.0")));
-        Memory read = Memory.ofJson(state.memory().toJson());
+        PersistentState read = PersistentState.ofJson(state.memory().toJson());
         assertThat(read).isEqualTo(state.memory());
 
         InstalledState cutOff =
@@ -365,18 +372,18 @@ class AgentDeciderTest {
                                 progress(
                                         "v0.162.0",
                                         Optional.of(new Outcome.Failed("interrupted", true)))));
-        assertThat(AgentState.starting(read, facts("one"), cutOff, now).memory()).isEqualTo(read);
+        assertThat(UpdaterState.starting(read, facts("one"), cutOff, now).memory()).isEqualTo(read);
         // Nothing came of it before the end, so the server has to offer it again.
-        assertThat(AgentState.starting(read, facts("one"), OLD, now).memory().offered())
+        assertThat(UpdaterState.starting(read, facts("one"), OLD, now).memory().offered())
                 .isEqualTo(Offered.NOTHING);
     }
 
     @Test
     void aHugeVersionIsRememberedAsTheInstallerGetsIt() {
         connect();
-        List<Effect> effects = take(received(offer("v".repeat(100_000))));
+        List<UpdaterEffect> effects = take(received(offer("v".repeat(100_000))));
         String remembered = state.memory().offered().collector().orElseThrow().version();
         assertThat(remembered).hasSize(128);
-        assertThat(effects).contains(new Effect.Note("the server offers " + remembered));
+        assertThat(effects).contains(new UpdaterEffect.Note("the server offers " + remembered));
     }
 }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.base.Secret;
 import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.updater.install.CollectorPreparation;
 import dev.myriarch.updater.install.DownloadListener;
 import dev.myriarch.updater.install.HostService.Identity;
-import dev.myriarch.updater.install.PackageOffer;
-import dev.myriarch.updater.install.Preparation;
+import dev.myriarch.updater.install.OfferedPackage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,7 @@ class ChildPreparationTest {
     @TempDir private Path folder;
 
     /** What the child does here: it answers with what it was told, by the version that it gets. */
-    static final class Child implements Preparation {
+    static final class Child implements CollectorPreparation {
         private Child() {}
 
         public static void main(String[] arguments) {
@@ -36,7 +36,7 @@ class ChildPreparationTest {
 
         @Override
         public String prepare(
-                PackageOffer offer, Path staging, Identity service, DownloadListener downloaded)
+                OfferedPackage offer, Path staging, Identity service, DownloadListener downloaded)
                 throws IOException {
             System.out.println("a line that nobody expects");
             downloaded.progressed(50);
@@ -77,8 +77,9 @@ class ChildPreparationTest {
                 Child.class.getName());
     }
 
-    private static PackageOffer offer(String version) {
-        return new PackageOffer(version, "http://a/b", Map.of("A", new Secret("b — c")), "", "{}");
+    private static OfferedPackage offer(String version) {
+        return new OfferedPackage(
+                version, "http://a/b", Map.of("A", new Secret("b — c")), "", "{}");
     }
 
     @Test

@@ -12,7 +12,7 @@ import dev.myriarch.outbound.Outbound;
 import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.updater.disk.RealDisk;
 import dev.myriarch.updater.install.HostService.Identity;
-import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.settings.UpdateRules;
 import dev.myriarch.updater.settings.UpdateRules.Activation;
 import java.io.IOException;
@@ -114,8 +114,8 @@ class PreparerServerTest {
         return "http://127.0.0.1:%d%s".formatted(server.getAddress().getPort(), path);
     }
 
-    private PackageOffer offer(String path, String name) throws IOException {
-        return new PackageOffer(
+    private OfferedPackage offer(String path, String name) throws IOException {
+        return new OfferedPackage(
                 "v1.1.0",
                 address(path) + "/" + name,
                 Map.of("Authorization", new Secret("Bearer myrd_1")),
@@ -123,7 +123,7 @@ class PreparerServerTest {
                 Files.readString(PACKAGES.resolve(name + ".tar.gz.sigstore.json")));
     }
 
-    private String prepare(PackageOffer offer) throws IOException {
+    private String prepare(OfferedPackage offer) throws IOException {
         UpdateRules rules =
                 new UpdateRules(
                         new UpdateRules.Place(folder, "otelcol", Activation.SYMLINK, 2),
@@ -162,7 +162,7 @@ class PreparerServerTest {
                         download);
     }
 
-    private void refused(PackageOffer offer, String reason) {
+    private void refused(OfferedPackage offer, String reason) {
         assertThatThrownBy(() -> prepare(offer))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(reason);
@@ -227,12 +227,12 @@ class PreparerServerTest {
 
     @Test
     void aSignatureOfAnotherReleaseOrSignerOrFileIsRefused() throws IOException {
-        PackageOffer good = offer("/packages/whole", "good");
+        OfferedPackage good = offer("/packages/whole", "good");
         refused(
-                new PackageOffer("v1.2.0", good.url(), Map.of(), good.sha256(), good.signature()),
+                new OfferedPackage("v1.2.0", good.url(), Map.of(), good.sha256(), good.signature()),
                 "the package signature was rejected: it was signed by https://github.com/");
         refused(
-                new PackageOffer(
+                new OfferedPackage(
                         good.version(),
                         good.url(),
                         Map.of(),
@@ -246,9 +246,9 @@ class PreparerServerTest {
 
     @Test
     void anotherContentThanOfferedIsRefused() throws IOException {
-        PackageOffer good = offer("/packages/whole", "good");
+        OfferedPackage good = offer("/packages/whole", "good");
         refused(
-                new PackageOffer(
+                new OfferedPackage(
                         good.version(),
                         address("/packages/whole/another-version"),
                         Map.of(),
@@ -275,7 +275,7 @@ class PreparerServerTest {
 
     @Test
     void whatADamagedDiskLeftIsLoadedOnceMore() throws IOException {
-        PackageOffer good = offer("/packages/whole", "good");
+        OfferedPackage good = offer("/packages/whole", "good");
         Files.createDirectory(folder.resolve("spool"));
         Files.writeString(folder.resolve("spool/" + good.sha256() + ".part"), "x".repeat(50));
         Files.writeString(folder.resolve("spool/" + "0".repeat(64) + ".part"), "of another one");
@@ -341,7 +341,7 @@ class PreparerServerTest {
 
     @Test
     void sizeAndSpaceAreBounded() throws IOException {
-        PackageOffer good = offer("/packages/whole", "good");
+        OfferedPackage good = offer("/packages/whole", "good");
         minimumFree = 1L << 60;
         refused(good, "update.minimumFreeBytes");
         minimumFree = 0;

@@ -6,10 +6,10 @@ import dev.myriarch.http.Cidr;
 import dev.myriarch.outbound.HttpCaller;
 import dev.myriarch.outbound.Outbound;
 import dev.myriarch.updater.disk.RealDisk;
-import dev.myriarch.updater.install.Host;
 import dev.myriarch.updater.install.HostHealth;
 import dev.myriarch.updater.install.HostInstaller;
-import dev.myriarch.updater.install.PackageOffer;
+import dev.myriarch.updater.install.InstallContext;
+import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.install.Progress;
 import dev.myriarch.updater.install.Versions;
 import dev.myriarch.updater.settings.UpdateRules;
@@ -86,7 +86,7 @@ final class SystemdCheck {
         UpdateRules.Place place = rules.place();
         installer =
                 HostInstaller.open(
-                        new Host(
+                        new InstallContext(
                                 rules,
                                 read.stateDir(),
                                 disk,
@@ -130,7 +130,7 @@ final class SystemdCheck {
         Path archive = packages.resolve(expected.version() + ".tar.gz");
         Path bundle = packages.resolve(expected.version() + ".tar.gz.sigstore.json");
         installer.install(
-                new PackageOffer(
+                new OfferedPackage(
                         "v" + expected.version(),
                         "http://127.0.0.1:%d/api/v1/artifacts/%s"
                                 .formatted(server.getAddress().getPort(), archive.getFileName()),

@@ -39,7 +39,7 @@ class HostInstallerTest {
         return install(ScriptedHost.offer(version, isWell));
     }
 
-    private Progress install(PackageOffer offer) throws IOException {
+    private Progress install(OfferedPackage offer) throws IOException {
         heard.clear();
         host.installer().install(offer, heard::add);
         return heard.getLast();
@@ -116,11 +116,11 @@ class HostInstallerTest {
     @ValueSource(strings = {"a", "\0", "😀"})
     void aHugeVersionIsRefusedAndABrokenPackageStaysHeldBack(String filler) throws IOException {
         Progress broken = install("1.1.0", false);
-        PackageOffer good = ScriptedHost.offer("1.2.0", true);
+        OfferedPackage good = ScriptedHost.offer("1.2.0", true);
         String version = "v1.2.0-x" + filler.repeat(1_000_000);
         Progress refused =
                 install(
-                        new PackageOffer(
+                        new OfferedPackage(
                                 version,
                                 good.url(),
                                 good.headers(),
@@ -137,17 +137,18 @@ class HostInstallerTest {
     @Test
     void theLargestMemoryCanBeReadAgain() throws IOException {
         String error = "\1".repeat(5000);
-        Progress attempt = Progress.begin(PackageOffer.boundedVersion(error), "v1.0.0", START);
+        Progress attempt = Progress.begin(OfferedPackage.boundedVersion(error), "v1.0.0", START);
         for (InstallStep step : InstallStep.values()) {
             attempt = attempt.enter(step, START).fail(error, START);
         }
         attempt = attempt.end(new Outcome.Failed(error, false), START);
-        Memory memory = Memory.EMPTY;
+        AttemptHistory history = AttemptHistory.EMPTY;
         for (int digit = 0; digit < 10; digit++) {
-            memory = memory.withFailure(Integer.toString(digit).repeat(64), attempt);
+            history = history.withFailure(Integer.toString(digit).repeat(64), attempt);
         }
-        Path file = Files.writeString(folder.resolve("largest.json"), Json.write(memory.toValue()));
-        assertThat(Stored.read(file, Memory::of)).contains(memory);
+        Path file =
+                Files.writeString(folder.resolve("largest.json"), Json.write(history.toValue()));
+        assertThat(StateFiles.read(file, AttemptHistory::of)).contains(history);
     }
 
     @Test

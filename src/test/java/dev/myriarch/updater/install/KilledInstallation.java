@@ -44,10 +44,10 @@ final class KilledInstallation {
     }
 
     static Progress install(ScriptedHost host, Disk disk) throws IOException {
-        Host on = host.on(disk);
+        InstallContext on = host.on(disk);
         HostInstaller installer =
                 HostInstaller.open(
-                        new Host(
+                        new InstallContext(
                                 on.rules(),
                                 on.stateDir(),
                                 disk,

@@ -42,7 +42,7 @@ class OffersTest {
                         "minimumVersion: '%s', allowDowngrade: %s"
                                 .formatted(minimum == null ? "" : minimum, downgrades));
         check(
-                new PackageOffer(offered, "http://a/b", Map.of(), HASH, "{}"),
+                new OfferedPackage(offered, "http://a/b", Map.of(), HASH, "{}"),
                 version(active),
                 version(previous),
                 rules,
@@ -62,7 +62,7 @@ class OffersTest {
             })
     void offersAreComplete(String sha256, String signature, boolean required, String refusal) {
         check(
-                new PackageOffer(
+                new OfferedPackage(
                         "v1.0.0", "http://a/b", Map.of(), sha256.replace("*", HASH), signature),
                 Optional.empty(),
                 Optional.empty(),
@@ -71,7 +71,7 @@ class OffersTest {
     }
 
     private static void check(
-            PackageOffer offer,
+            OfferedPackage offer,
             Optional<SemanticVersion> active,
             Optional<SemanticVersion> previous,
             UpdateRules rules,

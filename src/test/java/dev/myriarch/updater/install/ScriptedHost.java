@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * A host in a folder. Its collectors are shell scripts that are really run; the manager of services
  * is a fake, which keeps in a file what runs, so that it outlives the updater.
  */
-final class ScriptedHost implements HostService, HostHealth, Preparation {
+final class ScriptedHost implements HostService, HostHealth, CollectorPreparation {
     private final Path folder;
     private final Activation activation;
     private final InstantSource clock;
@@ -43,9 +43,9 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    static PackageOffer offer(String version, boolean isWell) {
+    static OfferedPackage offer(String version, boolean isWell) {
         String sha256 = Sha256.hex("archive of " + version + isWell);
-        return new PackageOffer(
+        return new OfferedPackage(
                 "v" + version,
                 "http://fleet.test/" + (isWell ? "well" : "sick"),
                 Map.of(),
@@ -69,8 +69,8 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
                         Duration.ofMillis(20)));
     }
 
-    Host on(Disk disk) {
-        return new Host(
+    InstallContext on(Disk disk) {
+        return new InstallContext(
                 rules(), folder.resolve("state"), disk, versions(disk), this, this, this, clock);
     }
 
@@ -123,11 +123,14 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
     }
 
     /** A preparation of the same kind as the real one, without a network. */
-    Preparation unpacking(Disk disk) {
-        return new Preparation() {
+    CollectorPreparation unpacking(Disk disk) {
+        return new CollectorPreparation() {
             @Override
             public String prepare(
-                    PackageOffer offer, Path staging, Identity service, DownloadListener downloaded)
+                    OfferedPackage offer,
+                    Path staging,
+                    Identity service,
+                    DownloadListener downloaded)
                     throws IOException {
                 downloaded.completed();
                 byte[] program =
@@ -143,7 +146,7 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
 
     @Override
     public String prepare(
-            PackageOffer offer, Path staging, Identity service, DownloadListener downloaded)
+            OfferedPackage offer, Path staging, Identity service, DownloadListener downloaded)
             throws IOException {
         return unpacking(new WatchedDisk()).prepare(offer, staging, service, downloaded);
     }
@@ -203,7 +206,7 @@ final class ScriptedHost implements HostService, HostHealth, Preparation {
                     ? Optional.empty()
                     : Optional.of("the service runs «" + running + "»");
         } catch (IOException e) {
-            return Optional.of(Reasons.of(e));
+            return Optional.of(IoErrors.of(e));
         }
     }
 }

@@ -26,7 +26,7 @@ class StoredFormatsTest {
     @TempDir private Path folder;
 
     private static <T> T read(String name, Function<JsonObject, T> decoder) throws IOException {
-        return Stored.read(SAMPLES.resolve(name), decoder).orElseThrow();
+        return StateFiles.read(SAMPLES.resolve(name), decoder).orElseThrow();
     }
 
     /** As long as the format has this number. */
@@ -55,22 +55,22 @@ class StoredFormatsTest {
 
     @Test
     void theFirstAttemptsAreRead() throws IOException {
-        Memory memory = read("attempts-1.json", Memory::of);
-        assertThat(memory.attempt()).map(Progress::phase).contains("verifying");
+        AttemptHistory history = read("attempts-1.json", AttemptHistory::of);
+        assertThat(history.attempt()).map(Progress::phase).contains("verifying");
         assertThat(
-                        memory.heldBack(
-                                memory.failed().getFirst().sha256(),
+                        history.heldBack(
+                                history.failed().getFirst().sha256(),
                                 Duration.ofMinutes(10),
                                 Instant.parse("2026-12-17T10:05:00Z")))
                 .map(Progress::error)
                 .contains("update to v1.1.0 failed: no");
-        writtenAlike("attempts-1.json", memory.toValue());
+        writtenAlike("attempts-1.json", history.toValue());
     }
 
     @Test
     void aFormatFromTheFutureIsNotGuessedAt() throws IOException {
         Path file = Files.writeString(folder.resolve("journal.json"), "{\"format\": 2}");
-        assertThatThrownBy(() -> Stored.read(file, Journal::of))
+        assertThatThrownBy(() -> StateFiles.read(file, Journal::of))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("journal.json cannot be parsed")
                 .hasMessageContaining("format must be between 1 and 1");

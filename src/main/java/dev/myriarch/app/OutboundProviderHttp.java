@@ -1,0 +1,51 @@
+package dev.myriarch.app;
+
+import dev.myriarch.auth.oidc.OidcException;
+import dev.myriarch.auth.oidc.ProviderHttp;
+import dev.myriarch.outbound.HttpCall;
+import dev.myriarch.outbound.HttpCaller;
+import dev.myriarch.outbound.OutboundException;
+import dev.myriarch.outbound.OutboundResponse;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Calls the identity provider through the outbound client. Follows no redirects, which could leak
+ * secrets to another host.
+ */
+final class OutboundProviderHttp implements ProviderHttp {
+    /** The token of somebody in ten thousand groups has a quarter of the bytes. */
+    private static final HttpCall.Limits LIMITS =
+            new HttpCall.Limits(Duration.ofSeconds(10), 2 << 20, 0);
+
+    private final HttpCaller http;
+
+    OutboundProviderHttp(HttpCaller http) {
+        this.http = http;
+    }
+
+    @Override
+    public Answer get(URI address) {
+        return send(HttpCall.get(address, Map.of("Accept", "application/json"), LIMITS));
+    }
+
+    @Override
+    public Answer post(URI address, Map<String, String> headers, String form) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put("Accept", "application/json");
+        all.put("Content-Type", "application/x-www-form-urlencoded");
+        return send(HttpCall.post(address, all, form.getBytes(StandardCharsets.US_ASCII), LIMITS));
+    }
+
+    private Answer send(HttpCall call) {
+        try {
+            OutboundResponse response = http.send(call);
+            return new Answer(response.status(), response.body());
+        } catch (OutboundException e) {
+            throw OidcException.away(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package dev.myriarch.myrctl.adopt;
+
+import dev.myriarch.base.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A node of an imported configuration as its author wrote it, with key order and comments.
+ * Immutable.
+ */
+sealed interface CommentedNode {
+    /** A map in the order of the file. */
+    record Group(Map<String, Noted> entries) implements CommentedNode {
+        static final Group EMPTY = new Group(Map.of());
+
+        public Group {
+            entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
+        }
+
+        /** The comment above everything, which is about the whole. */
+        List<String> about() {
+            return entries.isEmpty() ? List.of() : entries.values().iterator().next().above();
+        }
+
+        Group withoutAbout() {
+            Map<String, Noted> others = new LinkedHashMap<>(entries);
+            entries.entrySet().stream()
+                    .findFirst()
+                    .ifPresent(first ->
+                            others.put(
+                                    first.getKey(),
+                                    new Noted(
+                                            List.of(),
+                                            first.getValue().beside(),
+                                            first.getValue().part())));
+            return new Group(others);
+        }
+    }
+
+    /**
+     * A list.
+     *
+     * @param flow whether it was written with brackets
+     */
+    record Items(boolean flow, List<Noted> elements) implements CommentedNode {
+        public Items {
+            elements = List.copyOf(elements);
+        }
+
+        boolean isScalars() {
+            return elements.stream().allMatch(each -> each.part() instanceof Leaf);
+        }
+    }
+
+    /** A scalar or null. */
+    record Leaf(Value value) implements CommentedNode {
+        public Leaf {
+            Objects.requireNonNull(value, "value");
+        }
+    }
+
+    /** The value of a parameter. */
+    record Use(String parameter) implements CommentedNode {}
+
+    /**
+     * A part with its comments, which do not count when parts are compared.
+     *
+     * @param above whole lines, with the # and what is in front of it beyond the part itself
+     * @param beside empty, or the comment at the end of the line
+     */
+    record Noted(List<String> above, String beside, CommentedNode part) {
+        public Noted {
+            above = List.copyOf(above);
+            Objects.requireNonNull(beside, "beside");
+        }
+
+        static Noted of(CommentedNode part) {
+            return new Noted(List.of(), "", part);
+        }
+
+        Noted with(CommentedNode other) {
+            return new Noted(above, beside, other);
+        }
+
+        Value value() {
+            return part.toValue();
+        }
+    }
+
+    /** The value without its comments. */
+    default Value toValue() {
+        return switch (this) {
+            case Group(var entries) -> {
+                Map<String, Value> values = new LinkedHashMap<>();
+                entries.forEach((key, each) -> values.put(key, each.value()));
+                yield new Value.Mapping(values);
+            }
+            case Items(_, var elements) -> {
+                List<Value> values = new ArrayList<>();
+                elements.forEach(each -> values.add(each.value()));
+                yield new Value.Sequence(values);
+            }
+            case Leaf(Value value) -> value;
+            case Use _ -> throw new IllegalStateException("a parameter has no value of its own");
+        };
+    }
+}

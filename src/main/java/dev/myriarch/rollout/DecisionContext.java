@@ -1,0 +1,93 @@
+package dev.myriarch.rollout;
+
+import dev.myriarch.base.Value;
+import dev.myriarch.gitops.RolloutPolicy.Freeze;
+import dev.myriarch.rollout.StartTimes.StartTime;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The inputs that all targets of one decision share: rollout, policy, time and the start times per
+ * time zone. Confined to that decision.
+ */
+final class DecisionContext {
+    /** Annotation of a rollout for which an operator has lifted the freezes. */
+    static final String FREEZE_OVERRIDE = "freezeOverride";
+
+    private static final Value UPDATER = Value.of("updater");
+
+    private final RolloutView view;
+    private final Instant now;
+    private final boolean needsUpdater;
+    private final List<Freeze> freezes;
+    private final Map<String, StartTime> startTimes = new HashMap<>();
+
+    DecisionContext(RolloutView view, Instant now) {
+        this.view = view;
+        this.now = now;
+        this.needsUpdater =
+                kind() == RolloutKind.VERSION
+                        && UPDATER.equals(
+                                rollout().annotations().entries().get(VersionNotes.EXECUTOR));
+        this.freezes = freezes(rollout(), policy());
+    }
+
+    /** Freezes that hold for the rollout. */
+    static List<Freeze> freezes(Rollout rollout, PolicySnapshot policy) {
+        return rollout.annotations().entries().containsKey(FREEZE_OVERRIDE)
+                ? List.of()
+                : policy.gates().freezes();
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    Rollout rollout() {
+        return view.rollout();
+    }
+
+    /** Those of the view, as they were before. */
+    List<TargetView> targets() {
+        return view.targets();
+    }
+
+    RolloutKind kind() {
+        return view.rollout().change().kind();
+    }
+
+    PolicySnapshot policy() {
+        return view.policy();
+    }
+
+    RolloutView.Surroundings surroundings() {
+        return view.surroundings();
+    }
+
+    /** Whether versions are changed by the updaters beside the collectors. */
+    boolean needsUpdater() {
+        return needsUpdater;
+    }
+
+    /** When agents of this zone may start; computed once for each zone. */
+    StartTime startTime(String timezone) {
+        PolicySnapshot.Windows windows = policy().windows();
+        return windows.windows().isEmpty() && freezes.isEmpty()
+                ? StartTime.NOW
+                : startTimes.computeIfAbsent(
+                        timezone,
+                        name ->
+                                StartTimes.of(
+                                        windows.windows(),
+                                        freezes,
+                                        Zones.of(name, windows.defaultTimezone()),
+                                        now));
+    }
+
+    /** When an agent whose connection the server ended counts as offline. */
+    Instant reconnectUntil(AgentView agent) {
+        return agent.link().since().plus(surroundings().reconnectGrace());
+    }
+}

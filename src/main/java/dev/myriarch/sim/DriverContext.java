@@ -1,0 +1,27 @@
+package dev.myriarch.sim;
+
+import java.time.Duration;
+import java.time.InstantSource;
+
+/**
+ * The clock, scheduler, dialer and metrics that every {@link AgentDriver} of a simulation shares.
+ */
+interface DriverContext {
+    InstantSource clock();
+
+    SimScheduler scheduler();
+
+    SimConnection.Dialer dialer();
+
+    SimMetrics metrics();
+
+    ConnectionEventLog connectionLog();
+
+    Downloads downloads();
+
+    /** A random number from 0 to 1. */
+    double chance();
+
+    /** Connects a driver after this delay, once the connection rate limit allows it. */
+    void connectAfter(AgentDriver driver, Duration delay);
+}

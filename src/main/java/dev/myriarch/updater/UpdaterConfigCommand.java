@@ -1,0 +1,91 @@
+package dev.myriarch.updater;
+
+import dev.myriarch.base.Value;
+import dev.myriarch.config.ConfigException;
+import dev.myriarch.config.Problem;
+import dev.myriarch.config.ProgramSettings;
+import dev.myriarch.config.SecretFile;
+import dev.myriarch.updater.settings.SecurityWarnings;
+import dev.myriarch.updater.settings.UpdaterSettings;
+import dev.myriarch.yaml.CanonicalYaml;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code myriarch-updater config}: validates and prints the settings without starting the service.
+ */
+@Command(
+        name = "config",
+        description = "Checks and shows the settings.",
+        mixinStandardHelpOptions = true,
+        subcommands = {UpdaterConfigCommand.Validate.class, UpdaterConfigCommand.Print.class})
+final class UpdaterConfigCommand {
+    @Command(
+            name = "validate",
+            description = {
+                "Runs the startup checks and lists every problem.",
+                "Exit codes: 0 the settings are valid, 1 there are errors."
+            },
+            mixinStandardHelpOptions = true)
+    static final class Validate implements Callable<Integer> {
+        @Mixin private final SettingsOption settings = new SettingsOption();
+        @Spec private @Nullable CommandSpec spec;
+
+        @Override
+        public Integer call() {
+            PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+            PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+            try {
+                ProgramSettings.Loaded<UpdaterSettings> loaded = settings.load();
+                SecurityWarnings.of(loaded).forEach(each -> out.println("WARNING: " + each));
+                readFiles(loaded.files());
+            } catch (ConfigException e) {
+                e.problems().forEach(each -> err.println("ERROR: " + each));
+                return 1;
+            }
+            out.println("OK: " + settings.file() + " is valid");
+            return 0;
+        }
+
+        private static void readFiles(List<SecretFile> files) {
+            List<Problem> problems = new ArrayList<>();
+            for (SecretFile file : files) {
+                try {
+                    file.read();
+                } catch (ConfigException e) {
+                    problems.addAll(e.problems());
+                }
+            }
+            if (!problems.isEmpty()) {
+                throw new ConfigException(problems);
+            }
+        }
+    }
+
+    @Command(
+            name = "print",
+            description = "Prints the effective settings, with secrets hidden.",
+            mixinStandardHelpOptions = true)
+    static final class Print implements Callable<Integer> {
+        @Mixin private final SettingsOption settings = new SettingsOption();
+        @Spec private @Nullable CommandSpec spec;
+
+        @Override
+        public Integer call() {
+            Value.Mapping effective = settings.load().effective();
+            PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+            out.print(new String(CanonicalYaml.write(effective), StandardCharsets.UTF_8));
+            out.flush();
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package dev.myriarch.updater.agent;
+
+import dev.myriarch.base.ReconnectDelay;
+import dev.myriarch.updater.install.InstallStep;
+import dev.myriarch.updater.install.InstalledState;
+import dev.myriarch.updater.install.OfferedPackage;
+import dev.myriarch.updater.install.Progress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The state of the updater between two events. Immutable.
+ *
+ * @param startedAt start of the process
+ * @param facts what the updater reports about itself and its host
+ * @param untold the parts that have not been reported to the server yet
+ */
+public record UpdaterState(
+        Instant startedAt,
+        PersistentState memory,
+        HostFacts facts,
+        Link link,
+        Work work,
+        Set<Part> untold) {
+    public UpdaterState {
+        untold = Set.copyOf(untold);
+    }
+
+    /** Parts of a report that are sent only when they changed. */
+    public enum Part {
+        DESCRIPTION,
+        HEALTH,
+        PACKAGES
+    }
+
+    /**
+     * The way to the server.
+     *
+     * @param phase of the connection
+     * @param at when it is dialed, or when the next heartbeat is due; of no meaning while dialing
+     * @param sequence number of the next message
+     * @param heartbeat zero: none
+     */
+    public record Link(
+            Phase phase, Instant at, long sequence, Duration heartbeat, ReconnectDelay delay) {
+        /** Where a connection stands. */
+        public enum Phase {
+            WAITING,
+            DIALING,
+            OPEN
+        }
+
+        boolean isOpen() {
+            return phase == Phase.OPEN;
+        }
+
+        Link dialing() {
+            return new Link(Phase.DIALING, at, sequence, heartbeat, delay);
+        }
+
+        Link open(Instant now) {
+            return new Link(Phase.OPEN, now, sequence, heartbeat, ReconnectDelay.NONE);
+        }
+
+        Link waiting(Instant until, ReconnectDelay next) {
+            return new Link(Phase.WAITING, until, sequence, heartbeat, next);
+        }
+
+        Link sent(Instant now) {
+            return new Link(phase, now.plus(heartbeat), sequence + 1, heartbeat, delay);
+        }
+
+        Link withHeartbeat(Duration other, Instant now) {
+            return new Link(phase, now.plus(other), sequence, other, delay);
+        }
+    }
+
+    /**
+     * What the installer does.
+     *
+     * @param installed as it said last
+     * @param now what it is busy with
+     * @param next what comes after it
+     */
+    public record Work(InstalledState installed, Task now, Optional<OfferedPackage> next) {
+        /** What an installer is busy with. */
+        public sealed interface Task {
+            record Resting() implements Task {}
+
+            /** At the start: what an end in the middle of an installation left behind. */
+            record Repairing() implements Task {}
+
+            /**
+             * @param heard false while the latest attempt that is known is still another one
+             */
+            record Installing(OfferedPackage offer, boolean heard) implements Task {}
+        }
+
+        boolean isResting() {
+            return now instanceof Task.Resting;
+        }
+
+        /** Whether an offer was taken up and nothing is known of it yet. */
+        boolean isPending() {
+            return next.isPresent() || (now instanceof Task.Installing(_, boolean heard) && !heard);
+        }
+
+        boolean isInstalling(OfferedPackage offer) {
+            return now instanceof Task.Installing(OfferedPackage running, _)
+                    && running.sha256().equals(offer.sha256())
+                    && running.version().equals(offer.version());
+        }
+
+        Work starting(OfferedPackage offer) {
+            return new Work(installed, new Task.Installing(offer, false), Optional.empty());
+        }
+
+        Work withNext(Optional<OfferedPackage> offer) {
+            return new Work(installed, now, offer);
+        }
+
+        Work heard(Progress progress) {
+            Task task =
+                    now instanceof Task.Installing(OfferedPackage offer, _)
+                            ? new Task.Installing(offer, true)
+                            : now;
+            return new Work(
+                    new InstalledState(
+                            installed.version(), installed.archiveSha256(), Optional.of(progress)),
+                    task,
+                    next);
+        }
+
+        Work resting(InstalledState state) {
+            return new Work(state, new Task.Resting(), next);
+        }
+    }
+
+    /**
+     * At the start of a process, while the installer repairs what may be broken.
+     *
+     * @param installed before the repair
+     */
+    public static UpdaterState starting(
+            PersistentState memory, HostFacts facts, InstalledState installed, Instant now) {
+        Offered offered = memory.offered();
+        boolean known =
+                offered.collector()
+                        .filter(each ->
+                                installed
+                                        .attempt()
+                                        .filter(last -> last.version().equals(each.version()))
+                                        .isPresent())
+                        .isPresent();
+        return new UpdaterState(
+                now,
+                // An offer that never became an attempt has to come again.
+                known ? memory : memory.withOffered(Offered.NOTHING),
+                facts,
+                new Link(Link.Phase.WAITING, now, 0, Duration.ofSeconds(30), ReconnectDelay.NONE),
+                new Work(installed, new Work.Task.Repairing(), Optional.empty()),
+                EnumSet.allOf(Part.class));
+    }
+
+    /** Whether the installer has nothing to do. */
+    public boolean isResting() {
+        return work.isResting();
+    }
+
+    /** The step in which an installation is, once it touches what runs. */
+    public Optional<String> swap() {
+        return work.installed()
+                .attempt()
+                .filter(each -> each.outcome().isEmpty())
+                .filter(each -> each.steps().containsKey(InstallStep.INSTALLING))
+                .map(Progress::phase);
+    }
+
+    UpdaterState with(PersistentState other) {
+        return new UpdaterState(startedAt, other, facts, link, work, untold);
+    }
+
+    UpdaterState with(HostFacts other) {
+        return new UpdaterState(startedAt, memory, other, link, work, untold);
+    }
+
+    UpdaterState with(Link other) {
+        return new UpdaterState(startedAt, memory, facts, other, work, untold);
+    }
+
+    UpdaterState with(Work other) {
+        return new UpdaterState(startedAt, memory, facts, link, other, untold);
+    }
+
+    UpdaterState toTell(Part... parts) {
+        EnumSet<Part> all = EnumSet.noneOf(Part.class);
+        all.addAll(untold);
+        all.addAll(Set.of(parts));
+        return new UpdaterState(startedAt, memory, facts, link, work, all);
+    }
+
+    UpdaterState told() {
+        return new UpdaterState(startedAt, memory, facts, link, work, Set.of());
+    }
+}

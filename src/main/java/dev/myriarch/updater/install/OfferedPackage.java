@@ -1,0 +1,36 @@
+package dev.myriarch.updater.install;
+
+import dev.myriarch.base.Secret;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A collector package as the server offers it, not yet validated. The installer validates it, so
+ * that a bad offer becomes a failed attempt with a reason that operators can see.
+ *
+ * @param version with a leading v, such as {@code v0.162.0}
+ * @param url of the archive
+ * @param headers to send with the request, such as the download token
+ * @param sha256 of the archive, 64 lower-case hex digits; empty when the offer has none
+ * @param signature the Sigstore bundle of the archive as JSON; empty when the offer has none
+ */
+public record OfferedPackage(
+        String version, String url, Map<String, Secret> headers, String sha256, String signature) {
+    private static final int MAX_VERSION = 128;
+
+    public OfferedPackage {
+        version = boundedVersion(version);
+        Objects.requireNonNull(url, "url");
+        headers = Map.copyOf(headers);
+        Objects.requireNonNull(sha256, "sha256");
+        Objects.requireNonNull(signature, "signature");
+    }
+
+    /**
+     * Even a refused version is logged and stored, in a file that has a size limit. A version that
+     * was cut is not valid, so it is never installed.
+     */
+    public static String boundedVersion(String offered) {
+        return Progress.cut(offered, MAX_VERSION);
+    }
+}
