@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Writes package {@code dev.myriarch.gen} from the OpenAPI document: the operations and one record
- * per schema. Runs from source in the Maven phase generate-sources, before anything is compiled.
+ * Writes package {@code dev.myriarch.platform.gen} from the OpenAPI document: the operations and
+ * one record per schema. Runs from source in the Maven phase generate-sources, before anything is
+ * compiled.
  *
  * <p>The same document gives the same bytes, and a file that did not change is not touched, so an
  * incremental build compiles nothing anew.
@@ -37,6 +38,6 @@ public final class Generate {
         for (ApiModel.Schema schema : model.schemas()) {
             files.put(RecordSource.className(schema.name()) + ".java", RecordSource.of(schema));
         }
-        new OutputDirectory(output.resolve("dev/myriarch/gen")).write(files);
+        new OutputDirectory(output.resolve("dev/myriarch/platform/gen")).write(files);
     }
 }

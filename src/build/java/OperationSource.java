@@ -83,7 +83,7 @@ final class OperationSource {
     private static final String HEAD =
             """
             // Generated from api/openapi.yaml; changes are lost.
-            package dev.myriarch.gen;
+            package dev.myriarch.platform.gen;
 
             import java.time.Instant;
             import java.util.List;

@@ -22,7 +22,7 @@ final class RecordSource {
     }
 
     private String source() {
-        imports.add("dev.myriarch.base.Value");
+        imports.add("dev.myriarch.lib.base.Value");
         imports.add("java.util.LinkedHashMap");
         imports.add("java.util.Map");
         header();
@@ -33,7 +33,7 @@ final class RecordSource {
         text.append("}\n");
         StringBuilder file = new StringBuilder();
         file.append("// Generated from api/openapi.yaml; changes are lost.\n");
-        file.append("package dev.myriarch.gen;\n\n");
+        file.append("package dev.myriarch.platform.gen;\n\n");
         imports.forEach(name -> file.append("import ").append(name).append(";\n"));
         return file.append('\n').append(text).toString();
     }
@@ -60,7 +60,7 @@ final class RecordSource {
     private String javaType(ApiModel.Type type, boolean boxed) {
         return switch (type) {
             case ApiModel.Type.Text _ -> "String";
-            case ApiModel.Type.Password _ -> imported("dev.myriarch.base.Secret", "Secret");
+            case ApiModel.Type.Password _ -> imported("dev.myriarch.lib.base.Secret", "Secret");
             case ApiModel.Type.Uuid _ -> imported("java.util.UUID", "UUID");
             case ApiModel.Type.Timestamp _ -> imported("java.time.Instant", "Instant");
             case ApiModel.Type.Number(boolean wide, _, _) ->

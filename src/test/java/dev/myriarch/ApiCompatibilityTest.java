@@ -2,7 +2,7 @@ package dev.myriarch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.auth.Role;
+import dev.myriarch.platform.domain.Role;
 import dev.myriarch.testing.CompatibilityPage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.myriarch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.http.Router;
+import dev.myriarch.lib.http.rest.Router;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -32,10 +32,11 @@ class PatternsTest {
     /** Texts of classes that look like it and are harmless, with the reason. */
     private static final Map<String, String> HARMLESS =
             Map.of(
-                    "dev.myriarch.base.VersionRange", "reads 500 characters at most",
-                    "dev.myriarch.gitops.ObjectSchema", "is for editors, nothing here matches it",
-                    "dev.myriarch.db.DatabaseUrl", "reads the settings of the operator",
-                    "dev.myriarch.metrics.MetricRegistry", "reads names in our code");
+                    "dev.myriarch.lib.base.VersionRange", "reads 500 characters at most",
+                    "dev.myriarch.fleet.gitops.schema.ObjectSchema",
+                            "is for editors, nothing here matches it",
+                    "dev.myriarch.lib.db.DatabaseUrl", "reads the settings of the operator",
+                    "dev.myriarch.lib.metrics.MetricRegistry", "reads names in our code");
 
     @Test
     void noGroupIsRepeatedWithoutABound() throws Exception {

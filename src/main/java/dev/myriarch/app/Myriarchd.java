@@ -1,6 +1,23 @@
 package dev.myriarch.app;
 
-import dev.myriarch.config.ConfigException;
+import dev.myriarch.app.cli.AuthCommand;
+import dev.myriarch.app.cli.DropOldOffersCommand;
+import dev.myriarch.app.cli.HealthcheckCommand;
+import dev.myriarch.app.cli.MigrateCommand;
+import dev.myriarch.app.cli.ServeCommand;
+import dev.myriarch.app.cli.ServerAuditCommand;
+import dev.myriarch.app.cli.ServerConfigCommand;
+import dev.myriarch.app.cli.SigningKeyCommand;
+import dev.myriarch.app.cli.StopChangesCommand;
+import dev.myriarch.app.dev.DevCommand;
+import dev.myriarch.app.observe.FatalErrorHandler;
+import dev.myriarch.app.observe.LogSetup;
+import dev.myriarch.app.observe.ShutdownSafeLogManager;
+import dev.myriarch.app.observe.TextLogFormatter;
+import dev.myriarch.app.settings.ConfigFiles;
+import dev.myriarch.app.settings.StartupException;
+import dev.myriarch.app.settings.Version;
+import dev.myriarch.lib.settings.ConfigException;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -38,7 +55,7 @@ public final class Myriarchd {
         System.exit(commandLine(args).execute(args));
     }
 
-    static CommandLine commandLine(String... args) {
+    public static CommandLine commandLine(String... args) {
         CommandLine commandLine = new CommandLine(new Myriarchd());
         wanted(args).forEach(commandLine::addSubcommand);
         commandLine.setExecutionExceptionHandler((problem, command, _) -> {

@@ -1,4 +1,8 @@
-/** Composition root, lifecycle and commands of myriarchd. */
+/**
+ * The composition root, lifecycle and commands of myriarchd. Start with {@link Myriarchd}. The
+ * sub-packages, from low to high: {@code alias}, {@code serverconfig}, {@code observe}, {@code
+ * settings}, {@code module}, {@code server}, {@code cli}, {@code dev}.
+ */
 @NullMarked
 package dev.myriarch.app;
 

@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.MyrctlVersion;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;

@@ -1,5 +1,8 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.MyrctlVersion;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

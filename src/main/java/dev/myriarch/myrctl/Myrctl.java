@@ -1,5 +1,9 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.report.Report;
 import dev.myriarch.myrctl.report.ReportFormat;

@@ -1,9 +1,10 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.Secret;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonException;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import dev.myriarch.sim.connection.Target;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

@@ -2,10 +2,11 @@ package dev.myriarch.sim;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.myriarch.base.ReconnectDelay;
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.base.ReconnectDelay;
+import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.sim.agent.SimEffect;
 import dev.myriarch.sim.agent.SimulatedAgent;
+import dev.myriarch.sim.connection.SimConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

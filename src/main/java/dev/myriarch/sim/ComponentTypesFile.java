@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.config.Section;
-import dev.myriarch.config.SettingsFile;
+import dev.myriarch.lib.settings.Section;
+import dev.myriarch.lib.settings.SettingsFile;
 import dev.myriarch.sim.agent.ComponentTypes;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.Sha256;
-import dev.myriarch.opamp.proto.DownloadableFile;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.proto.DownloadableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

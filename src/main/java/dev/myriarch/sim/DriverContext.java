@@ -1,5 +1,6 @@
 package dev.myriarch.sim;
 
+import dev.myriarch.sim.connection.SimConnection;
 import java.time.Duration;
 import java.time.InstantSource;
 

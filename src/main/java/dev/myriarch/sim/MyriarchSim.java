@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.GracefulShutdown;
-import dev.myriarch.config.ConfigException;
+import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.settings.ConfigException;
 import java.time.Duration;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.UuidV7;
+import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.sim.agent.ComponentTypes;
 import dev.myriarch.sim.agent.Host;
 import dev.myriarch.sim.agent.HostGroup;

@@ -33,7 +33,7 @@ public record Profile(
      * @param updater whether each host has an updater too
      * @param version of the collector
      */
-    record Group(
+    public record Group(
             String name,
             Share share,
             Platform platform,

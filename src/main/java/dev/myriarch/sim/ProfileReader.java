@@ -1,8 +1,8 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.GoDuration;
-import dev.myriarch.config.Section;
-import dev.myriarch.config.SettingsFile;
+import dev.myriarch.lib.base.GoDuration;
+import dev.myriarch.lib.settings.Section;
+import dev.myriarch.lib.settings.SettingsFile;
 import dev.myriarch.sim.agent.Behavior;
 import dev.myriarch.sim.agent.DurationRange;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public final class ProfileReader {
     /**
      * Reads a file.
      *
-     * @throws dev.myriarch.config.ConfigException with everything that is wrong
+     * @throws dev.myriarch.lib.settings.ConfigException with everything that is wrong
      */
     public static Profile read(Path file) {
         Profile profile = SettingsFile.read(file, ProfileReader::decode);

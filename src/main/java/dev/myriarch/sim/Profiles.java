@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.config.Problem;
+import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.lib.settings.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;

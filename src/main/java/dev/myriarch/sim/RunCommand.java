@@ -1,8 +1,8 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.GoDuration;
-import dev.myriarch.base.GracefulShutdown;
-import dev.myriarch.base.Secret;
+import dev.myriarch.lib.base.GoDuration;
+import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.base.Secret;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.nio.file.Path;

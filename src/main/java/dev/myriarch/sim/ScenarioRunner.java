@@ -1,7 +1,8 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.GoDuration;
-import dev.myriarch.base.Secret;
+import dev.myriarch.lib.base.GoDuration;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.sim.connection.Target;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,7 +1,7 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.metrics.Counter;
-import dev.myriarch.metrics.MetricRegistry;
+import dev.myriarch.lib.metrics.Counter;
+import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.sim.agent.SimEffect;
 import dev.myriarch.sim.agent.SimulatedAgent;
 import dev.myriarch.sim.agent.Updater;

@@ -1,5 +1,6 @@
 package dev.myriarch.sim;
 
+import dev.myriarch.sim.connection.Target;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;

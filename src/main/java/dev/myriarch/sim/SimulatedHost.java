@@ -1,6 +1,6 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.sim.agent.Host;
 import dev.myriarch.sim.agent.Supervisor;
 import dev.myriarch.sim.agent.SupervisorStorage;

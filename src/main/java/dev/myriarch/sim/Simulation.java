@@ -1,8 +1,9 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.metrics.MetricRegistry;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.sim.agent.SupervisorStorage;
+import dev.myriarch.sim.connection.SimConnection;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

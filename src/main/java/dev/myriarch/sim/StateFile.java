@@ -1,11 +1,11 @@
 package dev.myriarch.sim;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonException;
-import dev.myriarch.json.JsonLimits;
-import dev.myriarch.opamp.proto.RemoteConfigStatuses;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import dev.myriarch.lib.json.JsonLimits;
+import dev.myriarch.lib.proto.RemoteConfigStatuses;
 import dev.myriarch.sim.agent.RemoteConfig;
 import dev.myriarch.sim.agent.SupervisorStorage;
 import java.io.IOException;

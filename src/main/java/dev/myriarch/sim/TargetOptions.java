@@ -1,8 +1,10 @@
 package dev.myriarch.sim;
 
-import dev.myriarch.base.Secret;
-import dev.myriarch.http.TlsContexts;
-import dev.myriarch.http.TlsFileException;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.http.tls.TlsContexts;
+import dev.myriarch.lib.http.tls.TlsFileException;
+import dev.myriarch.sim.connection.InsecureTrustManager;
+import dev.myriarch.sim.connection.Target;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

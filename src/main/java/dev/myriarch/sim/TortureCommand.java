@@ -1,5 +1,6 @@
 package dev.myriarch.sim;
 
+import dev.myriarch.sim.connection.Target;
 import dev.myriarch.sim.torture.Torture;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,8 +1,8 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.config.SecretFile;
+import dev.myriarch.lib.settings.SecretFile;
+import dev.myriarch.lib.websocket.WebSocketClient;
 import dev.myriarch.updater.settings.ServerAccess;
-import dev.myriarch.websocket.WebSocketClient;
 
 /** Turns a failed connection attempt into a log message with the cause and the fix. */
 final class ConnectionErrors {

@@ -1,11 +1,11 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.GracefulShutdown;
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.config.Problem;
-import dev.myriarch.config.ProgramSettings;
-import dev.myriarch.files.DirectoryLock;
+import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.files.DirectoryLock;
+import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.lib.settings.Problem;
+import dev.myriarch.lib.settings.ProgramSettings;
 import dev.myriarch.updater.container.ContainerHost;
 import dev.myriarch.updater.container.ContainerInstaller;
 import dev.myriarch.updater.host.ProgramVersion;

@@ -1,8 +1,8 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.Sha256;
-import dev.myriarch.files.AtomicFile;
-import dev.myriarch.files.FileTrees;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.files.AtomicFile;
+import dev.myriarch.lib.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.ServerToAgent;
+import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.updater.agent.AgentDecider;
 import dev.myriarch.updater.agent.Event;
 import dev.myriarch.updater.agent.HostFacts;

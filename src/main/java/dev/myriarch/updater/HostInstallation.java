@@ -1,12 +1,12 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.config.Problem;
-import dev.myriarch.files.DirectoryLock;
-import dev.myriarch.http.TlsContexts;
-import dev.myriarch.outbound.HttpCaller;
-import dev.myriarch.outbound.HttpOptions;
-import dev.myriarch.outbound.Outbound;
+import dev.myriarch.lib.files.DirectoryLock;
+import dev.myriarch.lib.http.tls.TlsContexts;
+import dev.myriarch.lib.outbound.HttpCaller;
+import dev.myriarch.lib.outbound.HttpOptions;
+import dev.myriarch.lib.outbound.Outbound;
+import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.lib.settings.Problem;
 import dev.myriarch.updater.disk.RealDisk;
 import dev.myriarch.updater.host.ChildPreparation;
 import dev.myriarch.updater.host.Preparer;

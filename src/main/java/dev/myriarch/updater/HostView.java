@@ -1,12 +1,12 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlException;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlNode.MappingNode;
+import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.updater.agent.HostFacts;
 import dev.myriarch.updater.host.IdleTimeout;
-import dev.myriarch.yaml.YamlException;
-import dev.myriarch.yaml.YamlLimits;
-import dev.myriarch.yaml.YamlNode.MappingNode;
-import dev.myriarch.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.GracefulShutdown;
-import dev.myriarch.config.ConfigException;
+import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.updater.install.IoErrors;
 import java.io.IOException;
 import java.io.PrintWriter;

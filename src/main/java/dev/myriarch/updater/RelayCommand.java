@@ -1,10 +1,10 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.GracefulShutdown;
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.config.Problem;
-import dev.myriarch.config.ProgramSettings;
-import dev.myriarch.files.DirectoryLock;
+import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.files.DirectoryLock;
+import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.lib.settings.Problem;
+import dev.myriarch.lib.settings.ProgramSettings;
 import dev.myriarch.updater.agent.HostFacts;
 import dev.myriarch.updater.disk.RealDisk;
 import dev.myriarch.updater.relay.RelayServer;

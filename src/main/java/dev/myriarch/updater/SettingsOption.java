@@ -1,6 +1,6 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.config.ProgramSettings;
+import dev.myriarch.lib.settings.ProgramSettings;
 import dev.myriarch.updater.settings.UpdaterSettings;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
@@ -20,7 +20,7 @@ final class SettingsOption {
     }
 
     /**
-     * @throws dev.myriarch.config.ConfigException with everything that is wrong
+     * @throws dev.myriarch.lib.settings.ConfigException with everything that is wrong
      */
     ProgramSettings.Loaded<UpdaterSettings> load() {
         return UpdaterSettings.READER.load(file(), System.getenv());

@@ -1,12 +1,12 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.MyriarchException;
-import dev.myriarch.base.UuidV7;
-import dev.myriarch.base.Value;
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.config.Problem;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.UuidV7;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.lib.settings.Problem;
 import dev.myriarch.updater.agent.PersistentState;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

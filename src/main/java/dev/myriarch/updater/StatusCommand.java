@@ -1,8 +1,8 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.outbound.Outbound;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.updater.host.ServiceHealth;
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.Progress;

@@ -1,7 +1,7 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.outbound.Outbound;
-import dev.myriarch.sigstore.TufRepository;
+import dev.myriarch.lib.outbound.Outbound;
+import dev.myriarch.lib.sigstore.TufRepository;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.config.Problem;
-import dev.myriarch.config.ProgramSettings;
-import dev.myriarch.config.SecretFile;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.lib.settings.Problem;
+import dev.myriarch.lib.settings.ProgramSettings;
+import dev.myriarch.lib.settings.SecretFile;
+import dev.myriarch.lib.yaml.CanonicalYaml;
 import dev.myriarch.updater.settings.SecurityWarnings;
 import dev.myriarch.updater.settings.UpdaterSettings;
-import dev.myriarch.yaml.CanonicalYaml;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.GracefulShutdown;
-import dev.myriarch.config.ProgramSettings;
-import dev.myriarch.files.DirectoryLock;
+import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.files.DirectoryLock;
+import dev.myriarch.lib.settings.ProgramSettings;
 import dev.myriarch.updater.agent.HostFacts;
 import dev.myriarch.updater.host.ServiceManager;
 import dev.myriarch.updater.host.Systemd;
@@ -42,7 +42,8 @@ final class UpdaterRunCommand implements Callable<Integer> {
      * Returns when it is stopped.
      *
      * @param onStop is told what stops it
-     * @throws dev.myriarch.config.ConfigException with everything that is wrong with the settings
+     * @throws dev.myriarch.lib.settings.ConfigException with everything that is wrong with the
+     *     settings
      */
     static void run(Path file, Consumer<Runnable> onStop) throws IOException {
         ProgramSettings.Loaded<UpdaterSettings> loaded =

@@ -1,11 +1,11 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.sigstore.BundleVerdict;
-import dev.myriarch.sigstore.BundleVerifier;
-import dev.myriarch.sigstore.ExpectedSigner;
-import dev.myriarch.sigstore.RefreshingTrustedRoot;
-import dev.myriarch.sigstore.TufRepository;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.sigstore.BundleVerdict;
+import dev.myriarch.lib.sigstore.BundleVerifier;
+import dev.myriarch.lib.sigstore.ExpectedSigner;
+import dev.myriarch.lib.sigstore.RefreshingTrustedRoot;
+import dev.myriarch.lib.sigstore.TufRepository;
 import dev.myriarch.updater.disk.FileHash;
 import dev.myriarch.updater.settings.IdentityPattern;
 import java.io.IOException;

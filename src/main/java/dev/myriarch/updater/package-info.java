@@ -1,6 +1,7 @@
 /**
- * The program that runs beside the supervisor of a host: its commands, its connection to the
- * server, and the ways in which it is run as a service.
+ * The program that runs beside the supervisor of a host and updates its collector: its commands,
+ * its OpAMP connection, and its integration with service managers. Start with {@link
+ * MyriarchUpdater}, then {@link HostAgent}, the event loop.
  */
 @NullMarked
 package dev.myriarch.updater;

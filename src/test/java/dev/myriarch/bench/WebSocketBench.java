@@ -1,7 +1,7 @@
 package dev.myriarch.bench;
 
+import dev.myriarch.lib.websocket.WebSocketClient;
 import dev.myriarch.testing.WebSocketDefaults;
-import dev.myriarch.websocket.WebSocketClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -2,8 +2,8 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;

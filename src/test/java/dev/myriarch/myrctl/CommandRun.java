@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.myrctl.cli.CliContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -11,13 +12,13 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** One run of the command line in this process, and folders for it. */
-record CommandRun(int exitCode, String out, String err) {
+public record CommandRun(int exitCode, String out, String err) {
     /** Runs a command as if it had been started in {@code folder}. */
-    static CommandRun in(Path folder, String... args) {
+    public static CommandRun in(Path folder, String... args) {
         return in(folder, Map.of(), args);
     }
 
-    static CommandRun in(Path folder, Map<String, String> environment, String... args) {
+    public static CommandRun in(Path folder, Map<String, String> environment, String... args) {
         return in(folder, environment, "", args);
     }
 
@@ -40,11 +41,11 @@ record CommandRun(int exitCode, String out, String err) {
     }
 
     /** Exit code and all output, for golden files. */
-    String transcript() {
+    public String transcript() {
         return "exit code %d\n-- out\n%s-- err\n%s".formatted(exitCode, out, err);
     }
 
-    static void write(Path folder, String file, String text) {
+    public static void write(Path folder, String file, String text) {
         try {
             Path target = folder.resolve(file);
             Files.createDirectories(target.toAbsolutePath().getParent());
@@ -55,7 +56,7 @@ record CommandRun(int exitCode, String out, String err) {
     }
 
     /** An object in a file of its own. */
-    static void object(Path folder, String file, String kind, String name, String spec) {
+    public static void object(Path folder, String file, String kind, String name, String spec) {
         write(
                 folder,
                 file,
@@ -71,7 +72,7 @@ record CommandRun(int exitCode, String out, String err) {
     }
 
     /** A folder with problems of every sort in {@code config}. */
-    static void broken(Path folder) {
+    public static void broken(Path folder) {
         Path config = folder.resolve("config");
         object(
                 config,
@@ -114,7 +115,7 @@ record CommandRun(int exitCode, String out, String err) {
     }
 
     /** A folder that is valid with warnings. */
-    static void warned(Path folder) {
+    public static void warned(Path folder) {
         object(
                 folder,
                 "base.yaml",

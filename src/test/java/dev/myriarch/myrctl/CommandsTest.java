@@ -2,7 +2,8 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.domain.IssueCode;
+import dev.myriarch.myrctl.repo.InitCommand;
+import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.testing.GoldenFiles;
 import dev.myriarch.testing.QuickstartCopy;
 import java.io.IOException;

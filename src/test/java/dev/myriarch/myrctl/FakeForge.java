@@ -2,8 +2,8 @@ package dev.myriarch.myrctl;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,11 +2,11 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Skip;
-import dev.myriarch.yaml.YamlLimits;
-import dev.myriarch.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,8 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;

@@ -2,7 +2,7 @@ package dev.myriarch.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.db.DatabaseUrl;
+import dev.myriarch.lib.db.DatabaseUrl;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.TestDatabase;
 import java.net.URLEncoder;

@@ -2,10 +2,10 @@ package dev.myriarch.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.db.DatabaseUrl;
-import dev.myriarch.db.Jdbc;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.DatabaseUrl;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.TestDatabase;
 import java.nio.file.Path;

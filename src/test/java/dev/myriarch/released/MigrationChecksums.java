@@ -1,6 +1,6 @@
 package dev.myriarch.released;
 
-import dev.myriarch.base.Sha256;
+import dev.myriarch.lib.base.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

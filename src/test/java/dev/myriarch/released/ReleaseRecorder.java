@@ -3,8 +3,8 @@ package dev.myriarch.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
-import dev.myriarch.json.Json;
-import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.updater.OfferingServer;

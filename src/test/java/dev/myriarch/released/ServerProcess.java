@@ -2,8 +2,8 @@ package dev.myriarch.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.cluster.pg.DatabaseClock;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.cluster.pg.DatabaseClock;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.ProcessUnderTest;

@@ -4,7 +4,7 @@ import static dev.myriarch.released.ServerRecording.GATEWAYS;
 import static dev.myriarch.released.ServerRecording.STORES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package dev.myriarch.released;
 import static dev.myriarch.released.ServerRecording.GATEWAYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.cluster.pg.DatabaseClock;
-import dev.myriarch.db.Jdbc;
-import dev.myriarch.db.Migrations;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Migrations;
+import dev.myriarch.platform.cluster.pg.DatabaseClock;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;

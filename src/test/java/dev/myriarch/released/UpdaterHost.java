@@ -2,9 +2,9 @@ package dev.myriarch.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.updater.OfferingServer;
 import java.io.IOException;

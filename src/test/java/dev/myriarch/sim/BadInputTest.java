@@ -3,7 +3,7 @@ package dev.myriarch.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.base.GracefulShutdown;
+import dev.myriarch.lib.base.GracefulShutdown;
 import dev.myriarch.testing.LogCapture;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,8 +3,9 @@ package dev.myriarch.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.sim.connection.Target;
 import dev.myriarch.testing.ApiClient;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -2,8 +2,9 @@ package dev.myriarch.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Secret;
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.sim.connection.Target;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;

@@ -1,8 +1,8 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.agent.AgentEvent;
-import dev.myriarch.agent.AgentStore;
-import dev.myriarch.domain.AgentId;
+import dev.myriarch.fleet.agent.AgentEvent;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.myriarch.testing;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.domain.AgentId;
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.AnyValue;
-import dev.myriarch.opamp.proto.KeyValue;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.AnyValue;
+import dev.myriarch.lib.proto.KeyValue;
+import dev.myriarch.platform.domain.AgentId;
 
 /** Messages of agents as they are on the wire. */
 public final class AgentMessages {

@@ -1,7 +1,7 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

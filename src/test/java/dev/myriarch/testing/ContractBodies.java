@@ -1,6 +1,6 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.gen.Operation;
+import dev.myriarch.platform.gen.Operation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.cluster.BusEvent;
-import dev.myriarch.cluster.EventBus;
+import dev.myriarch.platform.cluster.BusEvent;
+import dev.myriarch.platform.cluster.EventBus;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;

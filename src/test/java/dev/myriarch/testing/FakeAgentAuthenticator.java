@@ -1,6 +1,6 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.auth.AgentAuthenticator;
+import dev.myriarch.platform.auth.token.AgentAuthenticator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

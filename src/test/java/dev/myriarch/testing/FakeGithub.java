@@ -1,10 +1,10 @@
 package dev.myriarch.testing;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.myriarch.http.HttpLimits;
-import dev.myriarch.http.ThreadHttpServer;
-import dev.myriarch.http.TlsIdentity;
-import dev.myriarch.http.TlsSettings;
+import dev.myriarch.lib.http.protocol.HttpLimits;
+import dev.myriarch.lib.http.server.ThreadHttpServer;
+import dev.myriarch.lib.http.server.TlsIdentity;
+import dev.myriarch.lib.http.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

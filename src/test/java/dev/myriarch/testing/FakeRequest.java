@@ -1,9 +1,9 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.http.ApiRequest;
-import dev.myriarch.http.Route;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.http.rest.ApiRequest;
+import dev.myriarch.lib.http.rest.Route;
+import dev.myriarch.lib.json.Json;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

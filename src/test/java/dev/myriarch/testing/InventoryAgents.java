@@ -1,16 +1,16 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.agent.Agent;
-import dev.myriarch.agent.AgentLinks;
-import dev.myriarch.agent.Assignment;
-import dev.myriarch.agent.Connection;
-import dev.myriarch.agent.Description;
-import dev.myriarch.agent.Reported;
-import dev.myriarch.agent.ReportedFields;
-import dev.myriarch.agent.Upkeep;
-import dev.myriarch.domain.AgentId;
-import dev.myriarch.domain.AgentKind;
-import dev.myriarch.domain.ConfigHash;
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentLinks;
+import dev.myriarch.fleet.agent.Assignment;
+import dev.myriarch.fleet.agent.Connection;
+import dev.myriarch.fleet.agent.Description;
+import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.fleet.agent.ReportedFields;
+import dev.myriarch.fleet.agent.Upkeep;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.AgentKind;
+import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

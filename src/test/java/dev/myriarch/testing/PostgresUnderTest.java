@@ -1,8 +1,8 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.db.DatabaseUrl;
-import dev.myriarch.db.EmbeddedPostgres;
-import dev.myriarch.db.Migrations;
+import dev.myriarch.lib.db.DatabaseUrl;
+import dev.myriarch.lib.db.Migrations;
+import dev.myriarch.lib.db.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

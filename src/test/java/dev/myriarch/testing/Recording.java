@@ -1,8 +1,8 @@
 package dev.myriarch.testing;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.ServerToAgent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

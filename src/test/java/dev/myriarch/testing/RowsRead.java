@@ -1,9 +1,9 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.db.Database;
-import dev.myriarch.db.Jdbc;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.json.Json;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Consumer;

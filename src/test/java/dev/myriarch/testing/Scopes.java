@@ -1,6 +1,6 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.domain.FleetScope;
+import dev.myriarch.platform.domain.FleetScope;
 import java.util.Optional;
 import java.util.Set;
 

@@ -2,7 +2,7 @@ package dev.myriarch.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.config.Setting;
+import dev.myriarch.lib.settings.Setting;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

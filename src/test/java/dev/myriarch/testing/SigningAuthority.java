@@ -1,6 +1,6 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.base.Sha256;
+import dev.myriarch.lib.base.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,11 +1,11 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.db.DatabaseUrl;
-import dev.myriarch.db.EmbeddedPostgres;
-import dev.myriarch.db.Jdbc;
-import dev.myriarch.db.Migrations;
-import dev.myriarch.db.PoolOptions;
-import dev.myriarch.db.PooledDatabase;
+import dev.myriarch.lib.db.DatabaseUrl;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Migrations;
+import dev.myriarch.lib.db.PoolOptions;
+import dev.myriarch.lib.db.PooledDatabase;
+import dev.myriarch.lib.db.embedded.EmbeddedPostgres;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.blueprint.SettingSecrets;
-import dev.myriarch.redaction.SecretRedactor;
+import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
+import dev.myriarch.lib.redaction.SecretRedactor;
 
 /** The redactor of a server, with a key that is the same in every run. */
 public final class TestRedactor {

@@ -1,10 +1,10 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.gitops.Issue;
-import dev.myriarch.gitops.RepositoryFile;
-import dev.myriarch.gitops.Snapshot;
-import dev.myriarch.gitops.SnapshotValidator;
-import dev.myriarch.gitops.TimeBudget;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.model.TimeBudget;
+import dev.myriarch.fleet.gitops.validate.SnapshotValidator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

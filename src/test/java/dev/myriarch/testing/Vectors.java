@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.db.Database;
-import dev.myriarch.db.DatabaseException;
-import dev.myriarch.db.ForwardingDatabase;
-import dev.myriarch.db.Jdbc;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.DatabaseException;
+import dev.myriarch.lib.db.ForwardingDatabase;
+import dev.myriarch.lib.db.Jdbc;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.myriarch.testing;
 
-import dev.myriarch.websocket.WebSocketClientOptions;
-import dev.myriarch.websocket.WebSocketOptions;
+import dev.myriarch.lib.websocket.WebSocketClientOptions;
+import dev.myriarch.lib.websocket.WebSocketOptions;
 import java.time.Duration;
 
 /** Options for tests that are not about them. */

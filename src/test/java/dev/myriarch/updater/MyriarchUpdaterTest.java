@@ -3,9 +3,9 @@ package dev.myriarch.updater;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.base.GracefulShutdown;
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.files.DirectoryLock;
+import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.files.DirectoryLock;
+import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.testing.SigningAuthority;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package dev.myriarch.updater;
 
-import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.testing.ProcessUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.myriarch.updater;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Sha256;
+import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.testing.SigningAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.myriarch.updater;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.ComponentHealth;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.ComponentHealth;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.ReleaseMirror;

@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.adopt;
 
-import dev.myriarch.base.Brand;
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Brand;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.adopt;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.adopt;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
 import java.util.ArrayList;
 import java.util.HashSet;

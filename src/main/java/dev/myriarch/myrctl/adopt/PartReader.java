@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.adopt;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlNode;
+import dev.myriarch.lib.yaml.YamlNode.Style;
 import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
-import dev.myriarch.yaml.YamlNode;
-import dev.myriarch.yaml.YamlNode.Style;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

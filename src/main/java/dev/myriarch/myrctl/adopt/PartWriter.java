@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.adopt;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.template.Template;
+import dev.myriarch.lib.yaml.CanonicalYaml;
 import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
-import dev.myriarch.template.Template;
-import dev.myriarch.yaml.CanonicalYaml;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

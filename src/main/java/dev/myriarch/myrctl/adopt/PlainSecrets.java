@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.adopt;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.blueprint.SettingSecrets;
-import dev.myriarch.redaction.SecretRedactor;
+import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.adopt;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.yaml.Position;
-import dev.myriarch.yaml.YamlException;
-import dev.myriarch.yaml.YamlLimits;
-import dev.myriarch.yaml.YamlNode;
-import dev.myriarch.yaml.YamlReader;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.Position;
+import dev.myriarch.lib.yaml.YamlException;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlNode;
+import dev.myriarch.lib.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,7 @@
-/** Makes GitOps objects of collector configurations that exist already. */
+/**
+ * Converts existing collector configurations into GitOps objects, for {@code myrctl import}. Start
+ * with {@link Adoption}.
+ */
 @NullMarked
 package dev.myriarch.myrctl.adopt;
 

@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.mcp;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.gen.Operation;
-import dev.myriarch.gen.Parameter;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.Parameter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ record Argument(String name, String about, Place place, Parameter.Type type, boo
     /**
      * As the request has it; empty when it was not given.
      *
-     * @throws dev.myriarch.base.MyriarchException when it is missing or not as the schema says
+     * @throws dev.myriarch.lib.base.MyriarchException when it is missing or not as the schema says
      */
     Optional<String> read(JsonObject given) {
         Optional<String> text =

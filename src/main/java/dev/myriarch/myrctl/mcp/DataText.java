@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.mcp;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.mcp;
 
-import dev.myriarch.base.MyriarchException;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonException;
-import dev.myriarch.json.JsonLimits;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import dev.myriarch.lib.json.JsonLimits;
+import dev.myriarch.lib.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

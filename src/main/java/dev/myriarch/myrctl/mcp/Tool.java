@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.mcp;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.gen.Operation;
-import dev.myriarch.gen.Parameter;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.mcp;
 
-import dev.myriarch.base.ErrorCode;
-import dev.myriarch.base.MyriarchException;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import java.util.ArrayList;

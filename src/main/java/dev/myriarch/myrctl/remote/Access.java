@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.remote;
 
-import dev.myriarch.base.Secret;
+import dev.myriarch.lib.base.Secret;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.remote;
 
-import dev.myriarch.base.MyriarchException;
-import dev.myriarch.base.Secret;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.myrctl.remote.RemoteException.Kind;
 import java.io.IOException;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.remote;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.myriarch.myrctl.remote;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.gen.Operation;
-import dev.myriarch.http.TlsContexts;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonException;
-import dev.myriarch.json.JsonLimits;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.http.tls.TlsContexts;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import dev.myriarch.lib.json.JsonLimits;
 import dev.myriarch.myrctl.remote.RemoteException.Kind;
+import dev.myriarch.platform.gen.Operation;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

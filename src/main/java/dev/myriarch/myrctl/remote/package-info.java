@@ -1,4 +1,7 @@
-/** Talks to a server over its REST API, and remembers which servers there are. */
+/**
+ * The client of the REST API, and the file with the servers that the user has signed in to. Start
+ * with {@link RestClient}.
+ */
 @NullMarked
 package dev.myriarch.myrctl.remote;
 

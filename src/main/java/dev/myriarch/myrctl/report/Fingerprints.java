@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.report;
 
-import dev.myriarch.base.Sha256;
-import dev.myriarch.gitops.Issue;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.lib.base.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

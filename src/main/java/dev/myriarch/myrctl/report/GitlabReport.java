@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.report;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.gitops.Issue;
-import dev.myriarch.json.Json;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

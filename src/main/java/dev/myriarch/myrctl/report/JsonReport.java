@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.report;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.gitops.Issue;
-import dev.myriarch.gitops.ObjectKind;
-import dev.myriarch.json.Json;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.ObjectKind;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.report;
 
-import dev.myriarch.base.Plural;
-import dev.myriarch.gitops.Issue;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.lib.base.Plural;
 
 /**
  * A comment for a pull request. The marker in its first line lets a bot find its own comment and

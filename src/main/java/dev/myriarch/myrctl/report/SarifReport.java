@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.report;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.domain.IssueCode;
-import dev.myriarch.gitops.Issue;
-import dev.myriarch.json.Json;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.domain.IssueCode;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

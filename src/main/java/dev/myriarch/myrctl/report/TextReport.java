@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.report;
 
-import dev.myriarch.base.Plural;
-import dev.myriarch.gitops.Issue;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.lib.base.Plural;
 
 /** A line for each issue, as compilers write them, then the sum. */
 final class TextReport {

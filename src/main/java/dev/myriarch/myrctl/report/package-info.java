@@ -1,4 +1,7 @@
-/** What a check found, in the formats that people and CI systems read. */
+/**
+ * Validation results in the formats that users and CI systems read: text, JSON, Markdown, JUnit,
+ * SARIF, GitHub and GitLab. Start with {@link Report} and {@link ReportFormat}.
+ */
 @NullMarked
 package dev.myriarch.myrctl.report;
 

@@ -1,11 +1,11 @@
 package dev.myriarch.sim.agent;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.base.Sha256;
-import dev.myriarch.opamp.proto.AnyValue;
-import dev.myriarch.opamp.proto.AvailableComponents;
-import dev.myriarch.opamp.proto.ComponentDetails;
-import dev.myriarch.opamp.proto.KeyValue;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.proto.AnyValue;
+import dev.myriarch.lib.proto.AvailableComponents;
+import dev.myriarch.lib.proto.ComponentDetails;
+import dev.myriarch.lib.proto.KeyValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.yaml.YamlException;
-import dev.myriarch.yaml.YamlLimits;
-import dev.myriarch.yaml.YamlNode;
-import dev.myriarch.yaml.YamlReader;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlException;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlNode;
+import dev.myriarch.lib.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package dev.myriarch.sim.agent;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.opamp.proto.AgentRemoteConfig;
+import dev.myriarch.lib.proto.AgentRemoteConfig;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;

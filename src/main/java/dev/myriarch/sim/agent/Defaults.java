@@ -1,9 +1,9 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.base.GoDuration;
-import dev.myriarch.base.Value;
-import dev.myriarch.yaml.YamlLimits;
-import dev.myriarch.yaml.YamlReader;
+import dev.myriarch.lib.base.GoDuration;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.base.GoDuration;
+import dev.myriarch.lib.base.GoDuration;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.yaml.CanonicalYaml;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.CanonicalYaml;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

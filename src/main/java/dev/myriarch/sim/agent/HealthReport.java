@@ -1,6 +1,6 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.opamp.proto.ComponentHealth;
+import dev.myriarch.lib.proto.ComponentHealth;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.opamp.proto.AgentDescription;
-import dev.myriarch.opamp.proto.AnyValue;
-import dev.myriarch.opamp.proto.KeyValue;
+import dev.myriarch.lib.proto.AgentDescription;
+import dev.myriarch.lib.proto.AnyValue;
+import dev.myriarch.lib.proto.KeyValue;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package dev.myriarch.sim.agent;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.lib.proto.AgentToServer;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.DownloadableFile;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.DownloadableFile;
 
 /**
  * A side effect that a simulated agent requests. The caller runs effects in the order in which they

@@ -1,6 +1,6 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.proto.ServerToAgent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.base.Brand;
-import dev.myriarch.opamp.proto.ComponentHealth;
+import dev.myriarch.lib.base.Brand;
+import dev.myriarch.lib.proto.ComponentHealth;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.opamp.proto.RemoteConfigStatuses;
+import dev.myriarch.lib.proto.RemoteConfigStatuses;
 
 /**
  * What a supervisor keeps in its storage directory.

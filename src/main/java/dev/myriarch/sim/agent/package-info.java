@@ -1,6 +1,6 @@
 /**
- * How a supervisor with its collector, and an updater, behave towards a server: decisions without
- * clock, network or files.
+ * Models of how a supervisor with its collector, and an updater, behave towards a server. They use
+ * no clock, network or disk. Start with {@link SimulatedAgent} and {@link Supervisor}.
  */
 @NullMarked
 package dev.myriarch.sim.agent;

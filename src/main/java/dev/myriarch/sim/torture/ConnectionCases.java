@@ -1,8 +1,8 @@
 package dev.myriarch.sim.torture;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.opamp.proto.OpAMPConnectionSettings;
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.proto.OpAMPConnectionSettings;
+import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.sim.torture.RawPeer.Heard;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
-import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.sim.torture.RawPeer.Heard;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

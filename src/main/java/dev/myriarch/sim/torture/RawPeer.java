@@ -1,8 +1,8 @@
 package dev.myriarch.sim.torture;
 
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.ServerToAgent;
-import dev.myriarch.sim.Target;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.ServerToAgent;
+import dev.myriarch.sim.connection.Target;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

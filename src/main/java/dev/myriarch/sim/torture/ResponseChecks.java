@@ -1,6 +1,6 @@
 package dev.myriarch.sim.torture;
 
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.sim.torture.RawPeer.Heard;
 
 /**

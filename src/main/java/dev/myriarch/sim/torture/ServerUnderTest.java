@@ -1,13 +1,13 @@
 package dev.myriarch.sim.torture;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.opamp.proto.AgentCapabilities;
-import dev.myriarch.opamp.proto.AgentDescription;
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.AnyValue;
-import dev.myriarch.opamp.proto.KeyValue;
-import dev.myriarch.opamp.proto.ServerToAgent;
-import dev.myriarch.sim.Target;
+import dev.myriarch.lib.proto.AgentCapabilities;
+import dev.myriarch.lib.proto.AgentDescription;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.AnyValue;
+import dev.myriarch.lib.proto.KeyValue;
+import dev.myriarch.lib.proto.ServerToAgent;
+import dev.myriarch.sim.connection.Target;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.myriarch.sim.torture;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.opamp.proto.AgentConfigMap;
-import dev.myriarch.opamp.proto.EffectiveConfig;
-import dev.myriarch.opamp.proto.RemoteConfigStatus;
-import dev.myriarch.opamp.proto.RemoteConfigStatuses;
-import dev.myriarch.opamp.proto.ServerToAgent;
-import dev.myriarch.opamp.proto.ServerToAgentFlags;
+import dev.myriarch.lib.proto.AgentConfigMap;
+import dev.myriarch.lib.proto.EffectiveConfig;
+import dev.myriarch.lib.proto.RemoteConfigStatus;
+import dev.myriarch.lib.proto.RemoteConfigStatuses;
+import dev.myriarch.lib.proto.ServerToAgent;
+import dev.myriarch.lib.proto.ServerToAgentFlags;
 import dev.myriarch.sim.torture.RawPeer.Heard;
 import java.io.IOException;
 import java.util.List;

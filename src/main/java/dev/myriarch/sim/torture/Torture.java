@@ -1,6 +1,6 @@
 package dev.myriarch.sim.torture;
 
-import dev.myriarch.sim.Target;
+import dev.myriarch.sim.connection.Target;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,7 @@
-/** Does to a server what agents and networks do on bad days, and says how it takes it. */
+/**
+ * Robustness tests for any OpAMP server: malformed messages, misbehaving connections and lost
+ * state, each with a pass or fail result. Start with {@link Torture}.
+ */
 @NullMarked
 package dev.myriarch.sim.torture;
 

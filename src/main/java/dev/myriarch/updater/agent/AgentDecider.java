@@ -1,10 +1,10 @@
 package dev.myriarch.updater.agent;
 
-import dev.myriarch.base.ReconnectDelay;
-import dev.myriarch.opamp.proto.PackagesAvailable;
-import dev.myriarch.opamp.proto.ServerErrorResponse;
-import dev.myriarch.opamp.proto.ServerToAgent;
-import dev.myriarch.opamp.proto.ServerToAgentFlags;
+import dev.myriarch.lib.base.ReconnectDelay;
+import dev.myriarch.lib.proto.PackagesAvailable;
+import dev.myriarch.lib.proto.ServerErrorResponse;
+import dev.myriarch.lib.proto.ServerToAgent;
+import dev.myriarch.lib.proto.ServerToAgentFlags;
 import dev.myriarch.updater.agent.UpdaterState.Link;
 import dev.myriarch.updater.agent.UpdaterState.Part;
 import dev.myriarch.updater.agent.UpdaterState.Work;

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.agent;
 
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.Progress;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.agent;
 
-import dev.myriarch.base.Brand;
+import dev.myriarch.lib.base.Brand;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.myriarch.updater.agent;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.base.Secret;
-import dev.myriarch.opamp.proto.DownloadableFile;
-import dev.myriarch.opamp.proto.Header;
-import dev.myriarch.opamp.proto.PackageAvailable;
-import dev.myriarch.opamp.proto.PackageType;
-import dev.myriarch.opamp.proto.PackagesAvailable;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.proto.DownloadableFile;
+import dev.myriarch.lib.proto.Header;
+import dev.myriarch.lib.proto.PackageAvailable;
+import dev.myriarch.lib.proto.PackageType;
+import dev.myriarch.lib.proto.PackagesAvailable;
 import dev.myriarch.updater.install.OfferedPackage;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

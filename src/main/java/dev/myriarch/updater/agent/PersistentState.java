@@ -1,9 +1,9 @@
 package dev.myriarch.updater.agent;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonObject;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,8 +61,8 @@ public record PersistentState(UUID uid, Offered offered, ByteString installed) {
     }
 
     /**
-     * @throws dev.myriarch.base.MyriarchException when the text was not written by this method's
-     *     counterpart
+     * @throws dev.myriarch.lib.base.MyriarchException when the text was not written by this
+     *     method's counterpart
      */
     public static PersistentState ofJson(String json) {
         JsonObject all = JsonObject.readStored(json, "the updater's saved state");

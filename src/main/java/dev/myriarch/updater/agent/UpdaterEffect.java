@@ -1,6 +1,6 @@
 package dev.myriarch.updater.agent;
 
-import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.updater.install.OfferedPackage;
 
 /**

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.agent;
 
-import dev.myriarch.base.ReconnectDelay;
+import dev.myriarch.lib.base.ReconnectDelay;
 import dev.myriarch.updater.install.InstallStep;
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.OfferedPackage;

@@ -1,6 +1,6 @@
 /**
- * What an updater says and does, decided without a clock, a network or a disk: state, event and
- * time in, the next state and effects out.
+ * The OpAMP behavior of the updater as a pure state machine: state, event and time in, next state
+ * and effects out. It uses no clock, network or disk. Start with {@link AgentDecider}.
  */
 @NullMarked
 package dev.myriarch.updater.agent;

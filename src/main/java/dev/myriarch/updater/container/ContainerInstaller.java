@@ -1,6 +1,6 @@
 package dev.myriarch.updater.container;
 
-import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.updater.disk.FileHash;
 import dev.myriarch.updater.install.HostService;
 import dev.myriarch.updater.install.InstalledState;

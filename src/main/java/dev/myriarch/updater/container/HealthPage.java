@@ -1,9 +1,9 @@
 package dev.myriarch.updater.container;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.myriarch.config.ListenAddress;
-import dev.myriarch.http.HttpLimits;
-import dev.myriarch.http.ThreadHttpServer;
+import dev.myriarch.lib.http.protocol.HttpLimits;
+import dev.myriarch.lib.http.server.ThreadHttpServer;
+import dev.myriarch.lib.settings.ListenAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

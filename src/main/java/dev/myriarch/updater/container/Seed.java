@@ -1,6 +1,6 @@
 package dev.myriarch.updater.container;
 
-import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.updater.settings.ContainerRules.SeedPolicy;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.disk;
 
-import dev.myriarch.base.Sha256;
+import dev.myriarch.lib.base.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 /**
- * Changes files so that a crash or a full disk at any moment leaves something that is understood.
+ * Crash-safe file operations: a crash or a full disk at any moment leaves a state that the
+ * installer can recover from. Start with {@link Disk}.
  */
 @NullMarked
 package dev.myriarch.updater.disk;

@@ -1,8 +1,8 @@
 package dev.myriarch.updater.host;
 
-import dev.myriarch.outbound.HttpCall;
-import dev.myriarch.outbound.HttpCaller;
-import dev.myriarch.outbound.HttpStream;
+import dev.myriarch.lib.outbound.HttpCall;
+import dev.myriarch.lib.outbound.HttpCaller;
+import dev.myriarch.lib.outbound.HttpStream;
 import dev.myriarch.updater.disk.Disk;
 import dev.myriarch.updater.disk.FileHash;
 import dev.myriarch.updater.install.DownloadListener;

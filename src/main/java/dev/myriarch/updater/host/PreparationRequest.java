@@ -1,9 +1,9 @@
 package dev.myriarch.updater.host;
 
-import dev.myriarch.base.Secret;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.updater.install.HostService.Identity;
 import dev.myriarch.updater.install.OfferedPackage;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.myriarch.updater.host;
 
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.outbound.HttpCaller;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.updater.disk.Disk;
 import dev.myriarch.updater.install.CollectorPreparation;
 import dev.myriarch.updater.install.DownloadListener;

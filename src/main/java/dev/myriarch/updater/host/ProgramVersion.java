@@ -1,6 +1,6 @@
 package dev.myriarch.updater.host;
 
-import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.lib.base.SemanticVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

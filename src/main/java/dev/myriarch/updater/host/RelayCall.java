@@ -1,12 +1,12 @@
 package dev.myriarch.updater.host;
 
-import dev.myriarch.base.Brand;
-import dev.myriarch.base.Secret;
-import dev.myriarch.outbound.HttpCall;
-import dev.myriarch.outbound.HttpCaller;
-import dev.myriarch.outbound.HttpOptions;
-import dev.myriarch.outbound.HttpStream;
-import dev.myriarch.outbound.Outbound;
+import dev.myriarch.lib.base.Brand;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.outbound.HttpCall;
+import dev.myriarch.lib.outbound.HttpCaller;
+import dev.myriarch.lib.outbound.HttpOptions;
+import dev.myriarch.lib.outbound.HttpStream;
+import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.updater.install.IoErrors;
 import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.settings.RelayRules;

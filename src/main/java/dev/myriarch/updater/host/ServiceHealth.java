@@ -1,8 +1,8 @@
 package dev.myriarch.updater.host;
 
-import dev.myriarch.outbound.HttpCall;
-import dev.myriarch.outbound.HttpCaller;
-import dev.myriarch.outbound.OutboundException;
+import dev.myriarch.lib.outbound.HttpCall;
+import dev.myriarch.lib.outbound.HttpCaller;
+import dev.myriarch.lib.outbound.OutboundException;
 import dev.myriarch.updater.install.HostHealth;
 import dev.myriarch.updater.install.IoErrors;
 import dev.myriarch.updater.settings.UpdateRules;

@@ -1,12 +1,12 @@
 package dev.myriarch.updater.host;
 
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.outbound.HttpCaller;
-import dev.myriarch.sigstore.BundleVerdict;
-import dev.myriarch.sigstore.BundleVerifier;
-import dev.myriarch.sigstore.ExpectedSigner;
-import dev.myriarch.sigstore.RefreshingTrustedRoot;
-import dev.myriarch.sigstore.TufRepository;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.outbound.HttpCaller;
+import dev.myriarch.lib.sigstore.BundleVerdict;
+import dev.myriarch.lib.sigstore.BundleVerifier;
+import dev.myriarch.lib.sigstore.ExpectedSigner;
+import dev.myriarch.lib.sigstore.RefreshingTrustedRoot;
+import dev.myriarch.lib.sigstore.TufRepository;
 import dev.myriarch.updater.install.OfferedPackage;
 import dev.myriarch.updater.settings.UpdateRules;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.myriarch.updater.host;
 
-import dev.myriarch.archive.TarInput;
-import dev.myriarch.base.Sha256;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.files.TarInput;
 import dev.myriarch.updater.disk.Disk;
 import java.io.IOException;
 import java.io.InputStream;

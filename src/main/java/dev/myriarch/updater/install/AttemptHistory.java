@@ -1,7 +1,7 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

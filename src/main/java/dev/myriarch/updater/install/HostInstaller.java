@@ -1,6 +1,6 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.updater.install.InstallStateMachine.Remains;
 import dev.myriarch.updater.install.InstallStateMachine.Way;
 import java.io.IOException;

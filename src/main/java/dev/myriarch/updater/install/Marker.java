@@ -1,8 +1,8 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

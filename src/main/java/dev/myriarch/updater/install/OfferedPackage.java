@@ -1,6 +1,6 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.Secret;
+import dev.myriarch.lib.base.Secret;
 import java.util.Map;
 import java.util.Objects;
 

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.updater.settings.UpdateRules;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.MyriarchException;
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonException;
-import dev.myriarch.json.JsonLimits;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import dev.myriarch.lib.json.JsonLimits;
+import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.updater.disk.Disk;
 import java.io.IOException;
 import java.io.InputStream;

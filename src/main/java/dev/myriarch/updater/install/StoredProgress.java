@@ -1,7 +1,7 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.updater.install.Progress.State;
 import dev.myriarch.updater.install.Progress.Step;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 /**
- * Changes the collector of a host: downloads, verifies, swaps, checks, and goes back when the new
- * one does not work. It knows nothing of OpAMP.
+ * Replaces the collector of a host: prepares the new version, activates it, checks its health and
+ * rolls back on failure. It is independent of OpAMP. Start with {@link InstallStateMachine}, then
+ * {@link HostInstaller}.
  */
 @NullMarked
 package dev.myriarch.updater.install;

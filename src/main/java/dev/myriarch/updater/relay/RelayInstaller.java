@@ -1,7 +1,7 @@
 package dev.myriarch.updater.relay;
 
-import dev.myriarch.base.Brand;
-import dev.myriarch.base.Secret;
+import dev.myriarch.lib.base.Brand;
+import dev.myriarch.lib.base.Secret;
 import dev.myriarch.updater.host.PackageDownload;
 import dev.myriarch.updater.install.InstalledState;
 import dev.myriarch.updater.install.Installer;

@@ -1,7 +1,7 @@
 package dev.myriarch.updater.relay;
 
-import dev.myriarch.base.Secret;
-import dev.myriarch.files.FileTrees;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.files.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

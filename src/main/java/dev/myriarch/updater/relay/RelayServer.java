@@ -1,7 +1,7 @@
 package dev.myriarch.updater.relay;
 
-import dev.myriarch.http.TlsIdentity;
-import dev.myriarch.outbound.HttpCaller;
+import dev.myriarch.lib.http.server.TlsIdentity;
+import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.updater.disk.Disk;
 import dev.myriarch.updater.host.PackageDownload;
 import dev.myriarch.updater.install.Installer;

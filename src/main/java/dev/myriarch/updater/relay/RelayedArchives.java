@@ -1,8 +1,8 @@
 package dev.myriarch.updater.relay;
 
-import dev.myriarch.files.CacheDirectory;
-import dev.myriarch.files.Eviction;
-import dev.myriarch.files.Eviction.CachedFile;
+import dev.myriarch.lib.files.CacheDirectory;
+import dev.myriarch.lib.files.Eviction;
+import dev.myriarch.lib.files.Eviction.CachedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

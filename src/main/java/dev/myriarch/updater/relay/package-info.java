@@ -1,4 +1,7 @@
-/** Keeps the archives of a site, so that each crosses its line to the server once. */
+/**
+ * A package cache for one site, so that each archive crosses the link to the server once. Start
+ * with {@link RelayServer}.
+ */
 @NullMarked
 package dev.myriarch.updater.relay;
 

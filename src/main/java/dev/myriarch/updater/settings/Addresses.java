@@ -1,6 +1,6 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.Section;
+import dev.myriarch.lib.settings.Section;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.ListenAddress;
-import dev.myriarch.config.Section;
+import dev.myriarch.lib.settings.ListenAddress;
+import dev.myriarch.lib.settings.Section;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.Section;
+import dev.myriarch.lib.settings.Section;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;

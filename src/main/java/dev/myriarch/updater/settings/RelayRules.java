@@ -1,8 +1,8 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.ListenAddress;
-import dev.myriarch.config.Section;
-import dev.myriarch.config.SettingProblems;
+import dev.myriarch.lib.settings.ListenAddress;
+import dev.myriarch.lib.settings.Section;
+import dev.myriarch.lib.settings.SettingProblems;
 import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;

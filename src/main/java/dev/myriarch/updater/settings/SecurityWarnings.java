@@ -1,9 +1,9 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.Problem;
-import dev.myriarch.config.ProgramSettings;
-import dev.myriarch.config.SecretFile;
-import dev.myriarch.config.SecretLocations;
+import dev.myriarch.lib.settings.Problem;
+import dev.myriarch.lib.settings.ProgramSettings;
+import dev.myriarch.lib.settings.SecretFile;
+import dev.myriarch.lib.settings.SecretLocations;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

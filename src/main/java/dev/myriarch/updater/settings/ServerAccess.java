@@ -1,8 +1,8 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.base.Secret;
-import dev.myriarch.config.SecretFile;
-import dev.myriarch.config.Section;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.settings.SecretFile;
+import dev.myriarch.lib.settings.Section;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record ServerAccess(
     /**
      * The enrollment token; read anew for each connection, so that a new one needs no restart.
      *
-     * @throws dev.myriarch.config.ConfigException when the file cannot be read
+     * @throws dev.myriarch.lib.settings.ConfigException when the file cannot be read
      */
     public Optional<Secret> enrollmentToken() {
         return tokenFile

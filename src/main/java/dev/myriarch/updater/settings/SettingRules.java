@@ -1,6 +1,6 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.SettingProblems;
+import dev.myriarch.lib.settings.SettingProblems;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

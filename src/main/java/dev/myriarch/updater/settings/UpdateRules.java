@@ -1,7 +1,7 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.config.Section;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.settings.Section;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

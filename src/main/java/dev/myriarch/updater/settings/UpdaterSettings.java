@@ -1,7 +1,7 @@
 package dev.myriarch.updater.settings;
 
-import dev.myriarch.config.ProgramSettings;
-import dev.myriarch.config.Section;
+import dev.myriarch.lib.settings.ProgramSettings;
+import dev.myriarch.lib.settings.Section;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

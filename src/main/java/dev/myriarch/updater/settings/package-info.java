@@ -1,4 +1,7 @@
-/** The settings of the updater: one record for each group, their rules, and what they weaken. */
+/**
+ * The settings of the updater: a record for each section, their validation, and warnings about
+ * insecure values. Start with {@link UpdaterSettings}.
+ */
 @NullMarked
 package dev.myriarch.updater.settings;
 

@@ -1,6 +1,6 @@
 package dev.myriarch.bench.verdicts;
 
-import dev.myriarch.base.Value;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;

@@ -1,7 +1,7 @@
 package dev.myriarch.bench.verdicts;
 
 import dev.myriarch.bench.verdicts.CaseFleet.Result;
-import dev.myriarch.files.FileTrees;
+import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Supervisor;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.myriarch.myrctl.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.Secret;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.remote.Access;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;

@@ -2,7 +2,7 @@ package dev.myriarch.myrctl.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.gen.Operation;
+import dev.myriarch.platform.gen.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

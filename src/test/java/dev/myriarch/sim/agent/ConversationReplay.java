@@ -1,9 +1,9 @@
 package dev.myriarch.sim.agent;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.AvailableComponents;
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.AvailableComponents;
+import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.testing.Recording;
 import java.nio.ByteBuffer;
 import java.time.Duration;

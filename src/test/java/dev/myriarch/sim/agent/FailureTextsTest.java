@@ -2,13 +2,13 @@ package dev.myriarch.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.agent.CrashLog;
-import dev.myriarch.agent.ShortCause;
-import dev.myriarch.opamp.proto.AgentToServer;
+import dev.myriarch.fleet.agent.CrashLog;
+import dev.myriarch.fleet.agent.ShortCause;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.RecordedFailures;
-import dev.myriarch.yaml.YamlLimits;
-import dev.myriarch.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.myriarch.sim.agent;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.opamp.proto.AgentConfigFile;
-import dev.myriarch.opamp.proto.AgentConfigMap;
-import dev.myriarch.opamp.proto.AgentRemoteConfig;
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.ServerToAgent;
+import dev.myriarch.lib.proto.AgentConfigFile;
+import dev.myriarch.lib.proto.AgentConfigMap;
+import dev.myriarch.lib.proto.AgentRemoteConfig;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.ServerToAgent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

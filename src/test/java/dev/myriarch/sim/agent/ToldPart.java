@@ -1,12 +1,12 @@
 package dev.myriarch.sim.agent;
 
-import dev.myriarch.base.Value;
-import dev.myriarch.opamp.proto.AgentDescription;
-import dev.myriarch.opamp.proto.AgentToServer;
-import dev.myriarch.opamp.proto.ComponentHealth;
-import dev.myriarch.opamp.proto.EffectiveConfig;
-import dev.myriarch.yaml.YamlLimits;
-import dev.myriarch.yaml.YamlReader;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.proto.AgentDescription;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.ComponentHealth;
+import dev.myriarch.lib.proto.EffectiveConfig;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.myriarch.updater.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.updater.settings.ContainerRules;
 import dev.myriarch.updater.settings.ContainerRules.SeedPolicy;
 import java.time.Duration;

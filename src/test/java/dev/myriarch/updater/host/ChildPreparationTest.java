@@ -3,7 +3,7 @@ package dev.myriarch.updater.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.base.Secret;
+import dev.myriarch.lib.base.Secret;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.updater.install.CollectorPreparation;
 import dev.myriarch.updater.install.DownloadListener;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.myriarch.base.Secret;
-import dev.myriarch.base.Sha256;
-import dev.myriarch.http.Cidr;
-import dev.myriarch.outbound.Outbound;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.http.net.Cidr;
+import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.updater.disk.RealDisk;
 import dev.myriarch.updater.install.HostService.Identity;

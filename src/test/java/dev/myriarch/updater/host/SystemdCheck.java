@@ -1,10 +1,10 @@
 package dev.myriarch.updater.host;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.myriarch.base.Sha256;
-import dev.myriarch.http.Cidr;
-import dev.myriarch.outbound.HttpCaller;
-import dev.myriarch.outbound.Outbound;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.http.net.Cidr;
+import dev.myriarch.lib.outbound.HttpCaller;
+import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.updater.disk.RealDisk;
 import dev.myriarch.updater.install.HostHealth;
 import dev.myriarch.updater.install.HostInstaller;

@@ -2,8 +2,8 @@ package dev.myriarch.updater.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.json.Json;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.updater.install.Progress.State;
 import dev.myriarch.updater.settings.UpdateRules.Activation;

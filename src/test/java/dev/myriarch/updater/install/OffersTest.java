@@ -2,7 +2,7 @@ package dev.myriarch.updater.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.base.SemanticVersion;
+import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.updater.settings.UpdateRules;
 import dev.myriarch.updater.settings.UpdaterSettings;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.myriarch.updater.install;
 
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.base.Sha256;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.updater.disk.Disk;
 import dev.myriarch.updater.settings.UpdateRules;
 import dev.myriarch.updater.settings.UpdateRules.Activation;

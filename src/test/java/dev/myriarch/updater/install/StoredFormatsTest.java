@@ -3,10 +3,10 @@ package dev.myriarch.updater.install;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.base.SemanticVersion;
-import dev.myriarch.base.Value;
-import dev.myriarch.json.Json;
-import dev.myriarch.json.JsonObject;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

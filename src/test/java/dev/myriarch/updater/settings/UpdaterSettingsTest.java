@@ -3,8 +3,8 @@ package dev.myriarch.updater.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.config.ConfigException;
-import dev.myriarch.config.Setting;
+import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.lib.settings.Setting;
 import dev.myriarch.testing.GoldenFiles;
 import dev.myriarch.testing.SettingsPage;
 import java.net.URI;

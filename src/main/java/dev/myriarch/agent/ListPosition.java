@@ -1,8 +1,0 @@
-package dev.myriarch.agent;
-
-import dev.myriarch.domain.AgentId;
-
-/**
- * A place in the list of agents by host name. It stays valid when that agent is deleted or renamed.
- */
-public record ListPosition(String hostName, AgentId id) {}

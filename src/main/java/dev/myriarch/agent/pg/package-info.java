@@ -1,5 +1,0 @@
-/** SQL of the agent inventory. */
-@NullMarked
-package dev.myriarch.agent.pg;
-
-import org.jspecify.annotations.NullMarked;

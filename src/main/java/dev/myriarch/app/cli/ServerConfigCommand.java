@@ -1,0 +1,179 @@
+package dev.myriarch.app.cli;
+
+import dev.myriarch.app.observe.TextLogFormatter;
+import dev.myriarch.app.serverconfig.Config;
+import dev.myriarch.app.serverconfig.ConfigLoader;
+import dev.myriarch.app.serverconfig.Mode;
+import dev.myriarch.app.settings.BootstrapSecrets;
+import dev.myriarch.app.settings.ConfigFiles;
+import dev.myriarch.app.settings.SeededToken;
+import dev.myriarch.app.settings.SettingWarnings;
+import dev.myriarch.app.settings.SingleSignOn;
+import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.lib.settings.Problem;
+import dev.myriarch.lib.settings.SecretFile;
+import dev.myriarch.lib.yaml.CanonicalYaml;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code myriarchd config}: validates and prints settings without starting a server. */
+@Command(
+        name = "config",
+        description = "Checks and shows the server settings.",
+        mixinStandardHelpOptions = true,
+        subcommands = {ServerConfigCommand.Validate.class, ServerConfigCommand.Print.class})
+public final class ServerConfigCommand {
+    private ServerConfigCommand() {}
+
+    private static ConfigLoader loader() {
+        return new ConfigLoader(Mode.PRODUCTION, System.getenv());
+    }
+
+    /** The checks of a start, for a pipeline. */
+    @Command(
+            name = "validate",
+            description = "Runs the same checks as serve and lists every problem.",
+            mixinStandardHelpOptions = true,
+            exitCodeListHeading = "Exit codes:%n",
+            exitCodeList = {"0:the settings are valid", "1:there are errors", "2:usage error"})
+    static final class Validate implements Callable<Integer> {
+        @Option(
+                names = {"-c", "--config"},
+                paramLabel = "FILE",
+                description = "Settings file; MYRIARCH_ variables override it.")
+        private @Nullable Path config;
+
+        @Option(
+                names = "--skip-files",
+                description =
+                        "Skips the files that the settings refer to; for CI, which has no"
+                                + " secrets.")
+        private boolean skipFiles;
+
+        @Option(names = "--files", description = "Deprecated: files are checked by default.")
+        private boolean files;
+
+        @Spec private @Nullable CommandSpec spec;
+
+        @Override
+        public Integer call() {
+            Optional<Path> file = Optional.ofNullable(config);
+            CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+            if (files && skipFiles) {
+                throw new CommandLine.ParameterException(
+                        commandLine, "use either --files or --skip-files, not both");
+            }
+            if (files) {
+                commandLine
+                        .getOut()
+                        .println("WARNING: --files is deprecated; files are checked by default");
+            }
+            try {
+                ConfigFiles.deprecations(file)
+                        .forEach(each -> commandLine.getOut().println(line("WARNING", each)));
+                warnings(file).forEach(each -> commandLine.getOut().println(line("WARNING", each)));
+                check(file);
+            } catch (ConfigException e) {
+                e.problems().forEach(each -> commandLine.getErr().println(line("ERROR", each)));
+                return 1;
+            }
+            String name = file.map(Path::toString).orElse("what the variables say");
+            commandLine.getOut().println("OK: " + name + " is valid");
+            return 0;
+        }
+
+        private List<Problem> warnings(Optional<Path> file) {
+            return SettingWarnings.of(settings(file), loader().secrets(file), !skipFiles);
+        }
+
+        private static Config settings(Optional<Path> file) {
+            return file.map(loader()::load).orElseGet(loader()::load);
+        }
+
+        private static String line(String kind, Problem problem) {
+            return TextLogFormatter.oneLine(kind + ": " + problem);
+        }
+
+        private void check(Optional<Path> file) {
+            Config settings = settings(file);
+            Set<Problem> problems = new LinkedHashSet<>();
+            if (!skipFiles) {
+                for (SecretFile each : loader().files(file)) {
+                    collect(problems, each::read);
+                }
+                collect(problems, () -> BootstrapSecrets.admin(settings.auth().bootstrapAdmin()));
+                collect(
+                        problems,
+                        () -> BootstrapSecrets.apiToken(settings.auth().bootstrapAdmin()));
+                collect(problems, () -> BootstrapSecrets.downloadKey(settings.auth()));
+                collect(
+                        problems,
+                        () ->
+                                SingleSignOn.of(
+                                        settings.auth().oidc(),
+                                        URI.create(settings.server().publicUrl())));
+                collect(problems, () -> SeededToken.read(settings.opamp()));
+            }
+            if (!skipFiles || settings.database().dsnFile().isEmpty()) {
+                collect(problems, () -> BootstrapSecrets.database(settings.database()));
+            }
+            if (!problems.isEmpty()) {
+                throw new ConfigException(new ArrayList<>(problems));
+            }
+        }
+
+        private static void collect(Set<Problem> problems, Supplier<?> check) {
+            try {
+                Object _ = check.get();
+            } catch (ConfigException e) {
+                problems.addAll(e.problems());
+            }
+        }
+    }
+
+    /** The settings that are in force. */
+    @Command(
+            name = "print",
+            description = "Prints the effective settings, with secrets hidden.",
+            mixinStandardHelpOptions = true)
+    static final class Print implements Callable<Integer> {
+        @Option(
+                names = {"-c", "--config"},
+                paramLabel = "FILE",
+                description = "Settings file; MYRIARCH_ variables override it.")
+        private @Nullable Path config;
+
+        @Spec private @Nullable CommandSpec spec;
+
+        @Override
+        public Integer call() {
+            Optional<Path> file = Optional.ofNullable(config);
+            try {
+                byte[] yaml = CanonicalYaml.write(loader().effective(file));
+                Objects.requireNonNull(spec)
+                        .commandLine()
+                        .getOut()
+                        .print(new String(yaml, StandardCharsets.UTF_8));
+                Objects.requireNonNull(spec).commandLine().getOut().flush();
+                return 0;
+            } catch (ConfigException e) {
+                throw ConfigFiles.wrong(file, e);
+            }
+        }
+    }
+}

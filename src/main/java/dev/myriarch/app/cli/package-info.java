@@ -1,0 +1,8 @@
+/**
+ * The commands of myriarchd other than {@code dev}. {@link ServeCommand} runs a replica; most
+ * others work directly on the database, through {@link SettingsDatabase}.
+ */
+@NullMarked
+package dev.myriarch.app.cli;
+
+import org.jspecify.annotations.NullMarked;

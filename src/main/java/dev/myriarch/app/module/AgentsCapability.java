@@ -1,0 +1,123 @@
+package dev.myriarch.app.module;
+
+import dev.myriarch.app.observe.InventoryGauges;
+import dev.myriarch.delivery.preview.RenderLimiter;
+import dev.myriarch.distribution.release.pg.ReleaseStorePg;
+import dev.myriarch.fleet.agent.api.AgentHandlers;
+import dev.myriarch.fleet.agent.pg.AgentCountsPg;
+import dev.myriarch.fleet.agent.pg.AgentStorePg;
+import dev.myriarch.fleet.assignment.AssignmentService;
+import dev.myriarch.fleet.assignment.api.ExplanationHandlers;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.cluster.Job;
+import dev.myriarch.platform.cluster.JobRunner;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.AgentFacetsDto;
+import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.SharedTroubleDto;
+import dev.myriarch.platform.system.ReadOnly;
+import dev.myriarch.platform.system.ReadOnlySwitch;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Shows the agents and does what operators ask of them. */
+public final class AgentsCapability implements Capability {
+    static final String DISTRIBUTION = "otelcol-contrib";
+    private static final Duration GAUGES = Duration.ofSeconds(30);
+
+    /** A crowd that comes back makes thousands of changes in this time, which are read quickly. */
+    private static final Duration COUNTS = Duration.ofSeconds(2);
+
+    private final ReleaseStorePg releases;
+    private final AgentHandlers handlers;
+    private final ExplanationHandlers explanations;
+    private final InventoryGauges gauges;
+    private final AgentCountsPg counts;
+
+    public AgentsCapability(
+            Core core,
+            RolloutCapability rollouts,
+            ReadOnlySwitch readOnly,
+            SecretRedactor redactor) {
+        AgentStorePg agents = core.stores().inventory().agents();
+        AssignmentService assignment = core.repository().assignment();
+        releases = new ReleaseStorePg(core.database());
+        handlers =
+                new AgentHandlers(
+                        agents,
+                        new AgentHandlers.Others(
+                                core.stores().repository().rendered()::find,
+                                assignment::nearestFleet,
+                                this::newestRelease,
+                                rollouts::targetsOf,
+                                () -> stopped(readOnly),
+                                redactor),
+                        core.bus(),
+                        core.database().transactions(AgentsCapability::actionStores),
+                        core.clock());
+        explanations =
+                new ExplanationHandlers(
+                        agents,
+                        explainer(assignment, core.repository().renderings()),
+                        handlers::cause);
+        counts = new AgentCountsPg(core.database());
+        gauges = new InventoryGauges(agents, core.leadership(), core.metrics());
+    }
+
+    private static ExplanationHandlers.Explainer explainer(
+            AssignmentService assignment, RenderLimiter limiter) {
+        return (agent, path) -> limiter.take(isOver -> assignment.explain(agent, path, isOver));
+    }
+
+    private static AgentHandlers.ActionStores actionStores(Database transaction) {
+        return new AgentHandlers.ActionStores(
+                new AgentStorePg(transaction), new AuditLogPg(transaction));
+    }
+
+    /** Read again: the web UI asks for the agent as soon as it hears that the switch changed. */
+    private static Optional<String> stopped(ReadOnlySwitch readOnly) {
+        return Optional.of(readOnly.refresh()).filter(ReadOnly::enabled).map(ReadOnly::reason);
+    }
+
+    /** The newest stable release of collectors, when one is known. */
+    Optional<SemanticVersion> newestRelease() {
+        return releases.newestStable(DISTRIBUTION);
+    }
+
+    /** Counts of collectors alone: only they belong to fleets. */
+    AgentFacetsDto collectors(FleetScope fleets) {
+        return handlers.collectors(fleets);
+    }
+
+    /** Counts of all agents. */
+    AgentFacetsDto overview(FleetScope fleets) {
+        return handlers.overview(fleets);
+    }
+
+    /** The most urgent troubles of collectors, for the overview. */
+    List<SharedTroubleDto> troubles(FleetScope fleets) {
+        return handlers.troubles(fleets);
+    }
+
+    @Override
+    public Map<Operation, ApiHandler> handlers() {
+        Map<Operation, ApiHandler> all = new HashMap<>(handlers.handlers());
+        all.putAll(explanations.handlers());
+        return all;
+    }
+
+    @Override
+    public void start(JobRunner jobs) {
+        jobs.start(Job.onLeader("gauges", GAUGES, gauges::refresh));
+        jobs.start(Job.onLeader("agent-counts", COUNTS, counts::sumUp));
+        // Only the leader finds work, but its own jobs run in transactions.
+        jobs.start(Job.everywhere("agent-counts-vacuum", COUNTS, counts::vacuum));
+    }
+}

@@ -1,0 +1,76 @@
+package dev.myriarch.app.module;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.api.EvidenceHandlers;
+import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
+import dev.myriarch.distribution.artifact.Artifact;
+import dev.myriarch.distribution.artifact.ArtifactStore;
+import dev.myriarch.distribution.artifact.pg.ArtifactStorePg;
+import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.platform.auth.pg.PrincipalNamesPg;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.evidence.SigningKey;
+import dev.myriarch.platform.evidence.SigningKeys;
+import dev.myriarch.platform.gen.EvidenceArtifactDto;
+import dev.myriarch.platform.gen.Operation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Signs what rollouts did. */
+public final class EvidenceCapability implements Capability {
+    private final EvidenceHandlers handlers;
+
+    public EvidenceCapability(Core core, Optional<SigningKey> key) {
+        ArtifactStorePg artifacts = new ArtifactStorePg(core.database());
+        handlers =
+                new EvidenceHandlers(
+                        new RolloutStorePg(core.database()),
+                        new EvidenceHandlers.Facts(
+                                new PrincipalNamesPg(core.database())::find,
+                                (fleet, hash) ->
+                                        core.stores()
+                                                .repository()
+                                                .rendered()
+                                                .layers(fleet, new ConfigHash(hash)),
+                                rollout -> files(artifacts, rollout)),
+                        keys(core, key)::current);
+    }
+
+    public static SigningKeys keys(Core core, Optional<SigningKey> key) {
+        return new SigningKeys(
+                new KeyValueStorePg(core.database(), core.clock()), core.clock(), key);
+    }
+
+    private static List<EvidenceArtifactDto> files(ArtifactStore artifacts, Rollout rollout) {
+        String distribution = VersionNotes.of(rollout).distribution();
+        return artifacts.list().stream()
+                .filter(each -> each.key().distribution().equals(distribution))
+                .filter(each -> each.key().version().toString().equals(rollout.change().to()))
+                .flatMap(EvidenceCapability::file)
+                .toList();
+    }
+
+    private static Stream<EvidenceArtifactDto> file(Artifact artifact) {
+        Artifact.Key key = artifact.key();
+        return artifact.state() instanceof Artifact.State.Ready ready
+                ? Stream.of(
+                        new EvidenceArtifactDto(
+                                key.distribution(),
+                                key.version().toString(),
+                                key.os(),
+                                key.arch(),
+                                ready.sha256(),
+                                Optional.of(ready.signer())
+                                        .filter(signer -> ready.verified() && !signer.isEmpty())))
+                : Stream.empty();
+    }
+
+    @Override
+    public Map<Operation, ApiHandler> handlers() {
+        return handlers.handlers();
+    }
+}

@@ -1,0 +1,145 @@
+package dev.myriarch.app.module;
+
+import dev.myriarch.app.settings.ServerSettings;
+import dev.myriarch.delivery.notify.Notices;
+import dev.myriarch.delivery.notify.api.ChannelHandlers;
+import dev.myriarch.delivery.notify.io.Notifier;
+import dev.myriarch.delivery.notify.pg.ChannelStatePg;
+import dev.myriarch.delivery.notify.pg.OfflineAgentsPg;
+import dev.myriarch.delivery.notify.trigger.AlertEvaluator;
+import dev.myriarch.delivery.notify.trigger.ReleaseNotifier;
+import dev.myriarch.delivery.notify.trigger.RolloutNotifier;
+import dev.myriarch.delivery.rollout.pg.PendingNotices;
+import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
+import dev.myriarch.distribution.release.pg.PendingReleases;
+import dev.myriarch.distribution.release.pg.ReleaseStorePg;
+import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.lib.metrics.Counter;
+import dev.myriarch.platform.audit.AuditEntry;
+import dev.myriarch.platform.audit.pg.AuditChainPg;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.cluster.BusEvent;
+import dev.myriarch.platform.cluster.Job;
+import dev.myriarch.platform.cluster.JobRunner;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.gen.ChannelInfoDto;
+import dev.myriarch.platform.gen.Operation;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** Tells people what happens: at once where somebody says so, and by looking where nobody does. */
+public final class NotificationsCapability implements Capability {
+    private static final Duration LOOK = Duration.ofSeconds(30);
+
+    private final ServerSettings.Notifications settings;
+    private final Core core;
+    private final Lifecycle lifecycle;
+    private final Notifier notifier;
+    private final ChannelHandlers handlers;
+    private final AuditChainPg auditChain;
+    private final RolloutNotifier notices;
+    private final ReleaseNotifier releaseNotices;
+    private final AlertEvaluator alerts;
+
+    public NotificationsCapability(
+            ServerSettings.Notifications settings, URI publicUrl, Core core, Lifecycle lifecycle) {
+        this.settings = settings;
+        this.core = core;
+        this.lifecycle = lifecycle;
+        auditChain = new AuditChainPg(core.database());
+        RolloutStorePg rollouts = new RolloutStorePg(core.database());
+        KeyValueStorePg values = new KeyValueStorePg(core.database(), core.clock());
+        ChannelStatePg states = new ChannelStatePg(values);
+        Counter sent =
+                core.metrics()
+                        .counter(
+                                "myriarch_notifications_total",
+                                "Notifications by result (sent, failed).",
+                                "channel",
+                                "result");
+        settings.channels()
+                .forEach(channel -> {
+                    sent.begin(channel.name(), "sent");
+                    sent.begin(channel.name(), "failed");
+                });
+        notifier =
+                lifecycle.add(
+                        "notifications",
+                        new Notifier(
+                                settings.channels(),
+                                core.outbound().http(),
+                                publicUrl,
+                                new Notifier.Memory(values, states),
+                                core.clock(),
+                                Notifier.Patience.DEFAULT,
+                                (channel, succeeded) ->
+                                        sent.increment(channel, succeeded ? "sent" : "failed")));
+        notices = new RolloutNotifier(new PendingNotices(values), rollouts, notifier);
+        releaseNotices =
+                new ReleaseNotifier(
+                        new PendingReleases(values), new ReleaseStorePg(core.database()), notifier);
+        alerts =
+                new AlertEvaluator(
+                        new AlertEvaluator.OfflineThreshold(
+                                settings.offlinePercent(), settings.offlineFor()),
+                        notifier,
+                        () -> core.stores().repository().gitops().status(),
+                        new OfflineAgentsPg(core.database()),
+                        rollouts);
+        handlers =
+                new ChannelHandlers(
+                        notifier, states, new AuditLogPg(core.database()), core.clock());
+    }
+
+    List<ChannelInfoDto> failingChannels() {
+        return handlers.failing();
+    }
+
+    @Override
+    public Map<Operation, ApiHandler> handlers() {
+        return handlers.handlers();
+    }
+
+    @Override
+    public void start(JobRunner jobs) {
+        if (settings.channels().isEmpty()) {
+            return;
+        }
+        JobRunner.Started look = jobs.start(Job.onLeader("notifications", LOOK, this::look));
+        lifecycle.add(
+                "sync results",
+                core.bus()
+                        .subscribe(
+                                "notifications",
+                                BusEvent::isRare,
+                                event -> {
+                                    if (event instanceof BusEvent.GitopsSynced) {
+                                        look.runNow();
+                                    }
+                                }));
+    }
+
+    /** A release was found, or it turned out what it breaks. */
+    public void tellOfReleases() {
+        releaseNotices.sendPending();
+    }
+
+    /** Something was decided about a rollout. */
+    public void tellOfRollouts() {
+        notices.sendPending();
+    }
+
+    private void look() {
+        Instant now = core.clock().instant();
+        notices.sendPending();
+        releaseNotices.sendPending();
+        alerts.evaluate(now);
+        AuditEntry.Link end = auditChain.head();
+        if (end.position() > 0) {
+            notifier.send(Notices.auditEnd(end.position() + ":" + end.hash(), now));
+        }
+    }
+}

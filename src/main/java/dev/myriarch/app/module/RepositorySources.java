@@ -1,0 +1,72 @@
+package dev.myriarch.app.module;
+
+import dev.myriarch.app.serverconfig.GitopsConfig;
+import dev.myriarch.app.settings.BootstrapSecrets;
+import dev.myriarch.app.settings.ConfigFiles;
+import dev.myriarch.app.settings.StartupException;
+import dev.myriarch.fleet.gitops.git.GitSettings;
+import dev.myriarch.fleet.gitops.git.GitSource;
+import dev.myriarch.fleet.gitops.io.DirectorySource;
+import dev.myriarch.fleet.gitops.io.RepositoryLimits;
+import dev.myriarch.fleet.gitops.sync.NoRepository;
+import dev.myriarch.fleet.gitops.sync.RepositorySource;
+import dev.myriarch.lib.http.tls.TlsFileException;
+import dev.myriarch.lib.outbound.Outbound;
+import dev.myriarch.lib.settings.SecretFile;
+import java.time.Duration;
+import java.time.InstantSource;
+
+/** Makes the source of the repository that the settings name: a folder, or a Git server. */
+public final class RepositorySources {
+    /** Part of the time for reading that is left to say why it was not enough. */
+    private static final int RESERVE = 10;
+
+    /** Part of the heap in which a commit is unpacked. */
+    private static final int HEAP_PER_FETCH = 4;
+
+    private RepositorySources() {}
+
+    /**
+     * @param lifecycle gets what has to be stopped
+     */
+    public static RepositorySource of(
+            GitopsConfig gitops,
+            RepositoryLimits limits,
+            Outbound outbound,
+            InstantSource clock,
+            Lifecycle lifecycle) {
+        if (!gitops.enabled()) {
+            return new NoRepository();
+        }
+        if (!ConfigFiles.isRemote(gitops)) {
+            return new DirectorySource(ConfigFiles.repository(gitops), limits, clock);
+        }
+        try {
+            return lifecycle.add("repository", new GitSource(settings(gitops, limits), outbound));
+        } catch (TlsFileException e) {
+            throw new StartupException("gitops.auth.caFile: " + e.getMessage(), e);
+        }
+    }
+
+    private static GitSettings settings(GitopsConfig gitops, RepositoryLimits limits) {
+        GitopsConfig.Repository repository = gitops.repository();
+        GitopsConfig.Auth auth = gitops.auth();
+        Duration budget = gitops.timing().timeBudget();
+        return new GitSettings(
+                repository.url(),
+                repository.branch(),
+                repository.path(),
+                repository.cloneDir(),
+                new GitSettings.Access(
+                        auth.username(),
+                        auth.tokenFile().map(BootstrapSecrets::eachTime),
+                        auth.sshKeyFile().map(SecretFile::file),
+                        auth.knownHostsFile(),
+                        auth.caFile()),
+                new GitSettings.Limits(
+                        limits,
+                        gitops.limits().maxRepoBytes(),
+                        Runtime.getRuntime().maxMemory() / HEAP_PER_FETCH,
+                        budget.minus(budget.dividedBy(RESERVE))));
+    }
+}

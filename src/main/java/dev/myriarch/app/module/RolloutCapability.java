@@ -1,0 +1,369 @@
+package dev.myriarch.app.module;
+
+import dev.myriarch.app.observe.CountedDecisions;
+import dev.myriarch.app.observe.RolloutGauges;
+import dev.myriarch.app.settings.ServerSettings;
+import dev.myriarch.delivery.executor.CheckCalls;
+import dev.myriarch.delivery.executor.ExecutorCalls;
+import dev.myriarch.delivery.executor.ExecutorSecrets;
+import dev.myriarch.delivery.executor.ExternalEffectDispatcher;
+import dev.myriarch.delivery.executor.Launchers;
+import dev.myriarch.delivery.executor.PrometheusCalls;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.api.FleetsBehind;
+import dev.myriarch.delivery.rollout.api.PolicyHandlers;
+import dev.myriarch.delivery.rollout.api.RolloutChanges;
+import dev.myriarch.delivery.rollout.api.RolloutHandlers;
+import dev.myriarch.delivery.rollout.api.WindowHandlers;
+import dev.myriarch.delivery.rollout.controller.RolloutRunner;
+import dev.myriarch.delivery.rollout.controller.RolloutScheduler;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent.CheckAnswered;
+import dev.myriarch.delivery.rollout.decision.EngineEvent.ExecutorAnswered;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.pg.CheckFactsPg;
+import dev.myriarch.delivery.rollout.pg.CommitAuthorsPg;
+import dev.myriarch.delivery.rollout.pg.DecisionStorePg;
+import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
+import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
+import dev.myriarch.distribution.artifact.PackageOffers;
+import dev.myriarch.distribution.artifact.Preparation;
+import dev.myriarch.distribution.artifact.Relays;
+import dev.myriarch.distribution.artifact.pg.PackageOfferStorePg;
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.assignment.BaselineKeeper;
+import dev.myriarch.fleet.assignment.StoppedChanges;
+import dev.myriarch.fleet.gitops.api.FleetHandlers;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Span;
+import dev.myriarch.lib.base.UuidV7;
+import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.audit.pg.DistinctAuditLogPg;
+import dev.myriarch.platform.auth.pg.PrincipalNamesPg;
+import dev.myriarch.platform.cluster.BusEvent;
+import dev.myriarch.platform.cluster.Job;
+import dev.myriarch.platform.cluster.JobRunner;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.RolloutSummaryDto;
+import dev.myriarch.platform.gen.RolloutTargetDto;
+import dev.myriarch.platform.system.ReadOnly;
+import dev.myriarch.platform.system.ReadOnlySwitch;
+import dev.myriarch.platform.system.Replicas;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Brings changes to the agents wave by wave. The leader plans and decides: soon after an event, but
+ * not more often than once a second, and now and then without one.
+ */
+public final class RolloutCapability implements Capability {
+    private static final Logger LOG = System.getLogger("dev.myriarch.rollout");
+    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_REST = Duration.ofSeconds(15);
+    private static final Duration TARGETS = Duration.ofSeconds(10);
+    private static final Duration GAUGES = Duration.ofSeconds(30);
+
+    private final ServerSettings.Rollouts settings;
+    private final Core core;
+    private final Lifecycle lifecycle;
+    private final ReadOnlySwitch readOnly;
+    private final RolloutHandlers handlers;
+    private final PolicyHandlers policies;
+    private final WindowHandlers windows;
+    private final VersionWiring versions;
+    private final BaselineKeeper baselines;
+    private final RolloutRunner runner;
+    private final RolloutScheduler scheduler;
+    private final RolloutGauges gauges;
+    private volatile Runnable notices = () -> {};
+
+    /** What updaters load, and from where besides this server. */
+    public record Launching(Preparation.Source artifacts, Relays relays) {}
+
+    public RolloutCapability(
+            ServerSettings.Rollouts settings,
+            Core core,
+            SecretRedactor redactor,
+            ReadOnlySwitch readOnly,
+            Launching launching,
+            Lifecycle lifecycle) {
+        this.readOnly = readOnly;
+        this.settings = settings;
+        this.core = core;
+        this.lifecycle = lifecycle;
+        RolloutViewsPg views = new RolloutViewsPg(core.database());
+        RolloutStorePg rollouts = new RolloutStorePg(core.database());
+        ExecutorSecrets secrets =
+                new ExecutorSecrets(
+                        settings.executors().secrets(),
+                        name -> Optional.ofNullable(System.getenv(name)));
+        ExecutorCalls calls =
+                lifecycle.add(
+                        "calls of executors",
+                        new ExecutorCalls(
+                                launchers(settings.executors(), secrets, core, launching),
+                                core.stores().inventory().agents(),
+                                rollouts,
+                                new Requester(),
+                                this::tell,
+                                core.clock()));
+        CheckCalls checks =
+                lifecycle.add(
+                        "questions of checks",
+                        new CheckCalls(
+                                new PrometheusCalls(
+                                        options -> core.outbound().http(options)::send,
+                                        secrets,
+                                        settings.executors().limits()),
+                                new CheckFactsPg(core.database()),
+                                rollouts,
+                                core.stores().repository().rendered()::find,
+                                this::answered,
+                                core.clock()));
+        this.baselines = new BaselineKeeper(core.repository().baselines());
+        this.runner =
+                new RolloutRunner(
+                        core.repository().snapshot(),
+                        new RolloutRunner.Stores(
+                                views,
+                                new CountedDecisions(
+                                        new DecisionStorePg(
+                                                core.database(),
+                                                AuditLogPg::new,
+                                                database ->
+                                                        new KeyValueStorePg(
+                                                                database, core.clock())),
+                                        core.metrics()),
+                                rollouts,
+                                new CommitAuthorsPg(core.database()),
+                                new StoppedChanges(
+                                                core.stores().inventory().agents(),
+                                                core.repository().baselines())
+                                        ::among),
+                        core.bus(),
+                        core.clock(),
+                        () -> around(true),
+                        settings.timezone(),
+                        () -> UuidV7.create(core.clock().instant()),
+                        new ExternalEffectDispatcher(calls, checks));
+        this.handlers =
+                new RolloutHandlers(
+                        rollouts,
+                        views,
+                        this::seen,
+                        core.clock(),
+                        new RolloutChanges(core.stores().repository().rendered()::find, redactor),
+                        runner::act,
+                        new PrincipalNamesPg(core.database())::find);
+        this.versions = new VersionWiring(core, runner, handlers::summary);
+        this.gauges = new RolloutGauges(rollouts, core.leadership(), core.metrics());
+        this.windows =
+                new WindowHandlers(
+                        core.repository().snapshot()::current,
+                        settings.timezone(),
+                        rollouts,
+                        views,
+                        core.clock());
+        this.policies =
+                new PolicyHandlers(core.repository().snapshot()::current, settings.timezone());
+        this.scheduler =
+                new RolloutScheduler(
+                        core.clock(),
+                        () -> core.tracer().run("rollouts.plan", this::plan),
+                        settings.plan(),
+                        this::tick,
+                        settings.tick());
+        readOnly.onRelease(scheduler::planSoon);
+    }
+
+    /** The runner is made after those who ask. */
+    private void answered(RolloutId rollout, CheckAnswered event) {
+        runner.answered(rollout, event);
+    }
+
+    private Optional<Instant> tick() {
+        runner.tick();
+        return runner.nextTick();
+    }
+
+    private static Launchers launchers(
+            ServerSettings.Executors settings,
+            ExecutorSecrets secrets,
+            Core core,
+            Launching launching) {
+        return new Launchers(
+                core.repository().snapshot(),
+                options -> core.outbound().http(options)::send,
+                new Launchers.Offers(
+                        core.stores().inventory().agents(),
+                        launching.artifacts(),
+                        new PackageOffers(new PackageOfferStorePg(core.database()), core.bus()),
+                        launching.relays()),
+                secrets,
+                settings.limits(),
+                new DistinctAuditLogPg(core.database()),
+                core.clock());
+    }
+
+    /** The runner, which is made after those who ask it. */
+    private final class Requester implements ExecutorCalls.Requester {
+        @Override
+        public List<Effect.Update> due(RolloutId rollout, int wave, List<Effect.Update> updates) {
+            return runner.due(rollout, wave, updates);
+        }
+
+        @Override
+        public void answered(RolloutId rollout, ExecutorAnswered event) {
+            runner.answered(rollout, event);
+        }
+    }
+
+    /**
+     * While changes are stopped, rollouts of configurations are planned all the same, so that
+     * people see what will follow: what they offer is held back. A plan of versions may call
+     * executors. A fleet whose configurations cannot be planned must not hold up versions.
+     *
+     * <p>Until every agent was evaluated with the active revision there is no plan: it would know
+     * only some of them, and those that come later join the last wave.
+     */
+    private void plan() {
+        // Read first: the keeper refuses a revision that was replaced before the check.
+        Optional<Snapshot> active = core.repository().snapshot().current();
+        if (active.isEmpty() || !core.repository().syncer().isFollowed()) {
+            return;
+        }
+        try {
+            Span.run(
+                    "rollouts.plan.configurations",
+                    () -> {
+                        if (baselines.update(active.get())) {
+                            runner.plan();
+                        }
+                    });
+        } finally {
+            if (!readOnly.isOn()) {
+                Span.run("rollouts.plan.versions", versions::plan);
+            }
+        }
+    }
+
+    /** As whoever looks at a rollout sees them; a replica that decides for all leads. */
+    private RolloutView.Surroundings seen() {
+        boolean hasLeader =
+                core.leadership().isLeader()
+                        || core.stores().replicas().alive().stream()
+                                .anyMatch(Replicas.Replica::leader);
+        return around(hasLeader);
+    }
+
+    private RolloutView.Surroundings around(boolean hasLeader) {
+        ReadOnly state = readOnly.current();
+        return new RolloutView.Surroundings(
+                settings.reconnectGrace(), hasLeader, state.enabled(), state.since(), false, false);
+    }
+
+    /** Every rollout that is under way. */
+    List<RolloutSummaryDto> live() {
+        return handlers.live();
+    }
+
+    /** How changes come to a fleet. */
+    FleetHandlers.Policies policies(Fleet fleet, FleetScope scope) {
+        return new FleetHandlers.Policies(
+                policies.ofFleet(fleet, RolloutKind.CONFIG, scope),
+                policies.ofFleet(fleet, RolloutKind.VERSION, scope));
+    }
+
+    /** An agent in the rollouts of its fleet that are under way. */
+    List<RolloutTargetDto> targetsOf(Agent agent) {
+        return agent.assignment()
+                .fleet()
+                .map(fleet -> handlers.liveTargets(fleet, agent.id()))
+                .orElse(List.of());
+    }
+
+    /** Lets somebody else know that there is a notice to tell; called once, before the start. */
+    public void onNotice(Runnable listener) {
+        notices = listener;
+    }
+
+    private void tell(Effect.Notify notice) {
+        LOG.log(
+                Level.INFO,
+                "{0}: {1}, rollout {2}",
+                notice.type(),
+                notice.text(),
+                notice.rollout());
+        notices.run();
+    }
+
+    /** Knows which fleets do not have a release. */
+    public FleetsBehind fleetsBehind() {
+        return versions.behind();
+    }
+
+    @Override
+    public Map<Operation, ApiHandler> handlers() {
+        Map<Operation, ApiHandler> all = new EnumMap<>(handlers.handlers());
+        all.putAll(policies.handlers());
+        all.putAll(windows.handlers());
+        all.putAll(versions.handlers());
+        return all;
+    }
+
+    @Override
+    public void start(JobRunner jobs) {
+        // Also when the event that tells of a choice is lost.
+        jobs.start(Job.everywhere("version-targets", TARGETS, core.versions().targets()::reload));
+        JobRunner.Started round =
+                jobs.start(
+                        Job.onLeader("rollouts", PACE, scheduler::run).restingUpTo(LONGEST_REST));
+        // Somebody waits for the first offer.
+        core.repository()
+                .syncer()
+                .onFollowed(() -> {
+                    scheduler.planSoon();
+                    round.runNow();
+                });
+        lifecycle.add("rollout events", core.bus().subscribe("rollouts", this::onEvent));
+        jobs.start(Job.onLeader("rollout-gauges", GAUGES, gauges::refresh));
+    }
+
+    private void onEvent(BusEvent event) {
+        switch (event) {
+            case BusEvent.GitopsSynced _,
+                    BusEvent.AssignmentChanged _,
+                    BusEvent.AgentRemoved _,
+                    BusEvent.FleetVersionChanged _,
+                    BusEvent.BusReconnected _ -> {
+                scheduler.planSoon();
+            }
+            case BusEvent.AgentStateChanged _, BusEvent.RolloutChanged _ -> scheduler.decideSoon();
+            case BusEvent.DesiredStateChanged _,
+                    BusEvent.AgentCommanded _,
+                    BusEvent.AgentMoved _,
+                    BusEvent.ReleaseChanged _,
+                    BusEvent.ReleasesRequested _,
+                    BusEvent.GitopsSyncRequested _,
+                    BusEvent.GitopsPushed _,
+                    BusEvent.AuditLogGrew _,
+                    BusEvent.ReadOnlyChanged _,
+                    BusEvent.CredentialsChanged _,
+                    BusEvent.EnrollmentTokensChanged _ -> {
+                // No rollout depends on them.
+            }
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package dev.myriarch.app.server;
+
+import dev.myriarch.app.module.AgentCertificates;
+import dev.myriarch.app.module.AgentsCapability;
+import dev.myriarch.app.module.ArtifactCapability;
+import dev.myriarch.app.module.AuditCapability;
+import dev.myriarch.app.module.AuthCapability;
+import dev.myriarch.app.module.Capability;
+import dev.myriarch.app.module.Core;
+import dev.myriarch.app.module.EnrollmentCapability;
+import dev.myriarch.app.module.EvidenceCapability;
+import dev.myriarch.app.module.FleetsCapability;
+import dev.myriarch.app.module.GitopsCapability;
+import dev.myriarch.app.module.InstallCapability;
+import dev.myriarch.app.module.Lifecycle;
+import dev.myriarch.app.module.LiveCapability;
+import dev.myriarch.app.module.NotificationsCapability;
+import dev.myriarch.app.module.OpampCapability;
+import dev.myriarch.app.module.PreviewCapability;
+import dev.myriarch.app.module.ReadOnlyCapability;
+import dev.myriarch.app.module.ReleasesCapability;
+import dev.myriarch.app.module.ReplicasCapability;
+import dev.myriarch.app.module.RetentionCapability;
+import dev.myriarch.app.module.RolloutCapability;
+import dev.myriarch.app.module.SiteRelays;
+import dev.myriarch.app.module.SystemCapability;
+import dev.myriarch.app.observe.JobMetrics;
+import dev.myriarch.app.settings.ServerSettings;
+import dev.myriarch.lib.http.filter.ClientAddress;
+import dev.myriarch.lib.http.server.ThreadHttpServer;
+import dev.myriarch.lib.http.server.TlsIdentity;
+import dev.myriarch.platform.cluster.JobRunner;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Starts the jobs and endpoints of one replica on top of {@link Core}, and says how each is
+ * stopped: first nobody is let in, then agents and streams are sent away, then the jobs end.
+ */
+public final class Server {
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
+
+    private final ServerSettings settings;
+    private final Core core;
+    private final Lifecycle lifecycle;
+    private final ClientAddress clients;
+
+    public Server(ServerSettings settings, Core core, Lifecycle lifecycle) {
+        this.settings = settings;
+        this.core = core;
+        this.lifecycle = lifecycle;
+        this.clients = new ClientAddress(settings.web().trustedProxies());
+    }
+
+    /** Starts everything on a listener that is bound and lets people and agents in. */
+    public void start(
+            ThreadHttpServer listener,
+            Optional<ThreadHttpServer> metricsListener,
+            Optional<TlsIdentity> tls) {
+        // Removed after the jobs ended, so that no heartbeat brings it back.
+        lifecycle.add("registration", () -> core.stores().replicas().remove(settings.replica()));
+        JobRunner jobs =
+                lifecycle.add(
+                        "jobs", new JobRunner(core.leadership(), new JobMetrics(core.metrics())));
+        AuthCapability auth = new AuthCapability(settings, core, lifecycle);
+        lifecycle.add("listener", () -> listener.stop(settings.timings().stopLimit()));
+        ReadOnlyCapability readOnly = new ReadOnlyCapability(core, lifecycle);
+        GitopsCapability gitops = new GitopsCapability(settings, core, lifecycle);
+        LiveCapability live = new LiveCapability(core, lifecycle);
+        AgentCertificates certificates =
+                AgentCertificates.of(settings.agents(), clients, core.clock());
+        OpampCapability opamp =
+                new OpampCapability(
+                        settings,
+                        core,
+                        auth.agents(),
+                        certificates,
+                        clients,
+                        readOnly.readOnly(),
+                        lifecycle);
+        ArtifactCapability artifacts = new ArtifactCapability(settings, core, lifecycle);
+        InstallCapability install =
+                new InstallCapability(
+                        settings,
+                        core,
+                        new InstallCapability.Others(
+                                auth.agents(),
+                                certificates,
+                                artifacts.source(),
+                                artifacts.grants(),
+                                artifacts.trustedRoot()),
+                        lifecycle);
+        RolloutCapability rollouts =
+                new RolloutCapability(
+                        settings.rollouts(),
+                        core,
+                        opamp.redactor(),
+                        readOnly.readOnly(),
+                        new RolloutCapability.Launching(
+                                artifacts.source(),
+                                SiteRelays.of(settings.artifacts().relays(), core)),
+                        lifecycle);
+        NotificationsCapability notifications =
+                new NotificationsCapability(
+                        settings.notifications(), settings.web().publicUrl(), core, lifecycle);
+        rollouts.onNotice(notifications::tellOfRollouts);
+        AgentsCapability agents =
+                new AgentsCapability(core, rollouts, readOnly.readOnly(), opamp.redactor());
+        FleetsCapability fleets = new FleetsCapability(core, agents, rollouts);
+        ReleasesCapability releases =
+                new ReleasesCapability(
+                        settings.releases(),
+                        core,
+                        rollouts.fleetsBehind(),
+                        notifications::tellOfReleases,
+                        lifecycle);
+        ReplicasCapability replicas =
+                new ReplicasCapability(settings, core, opamp.server(), lifecycle);
+        List<Capability> capabilities =
+                List.of(
+                        auth,
+                        agents,
+                        fleets,
+                        live,
+                        gitops,
+                        new PreviewCapability(settings.rollouts(), core, opamp.redactor()),
+                        opamp,
+                        rollouts,
+                        artifacts,
+                        install,
+                        readOnly,
+                        releases,
+                        notifications,
+                        new AuditCapability(core),
+                        new EvidenceCapability(core, settings.signingKey()),
+                        new RetentionCapability(settings, core),
+                        new EnrollmentCapability(core),
+                        replicas,
+                        new SystemCapability(
+                                settings,
+                                core,
+                                readOnly::current,
+                                () -> tls.map(TlsIdentity::expiresAt),
+                                new SystemCapability.Sources(
+                                        agents,
+                                        fleets,
+                                        rollouts,
+                                        gitops,
+                                        releases,
+                                        notifications)));
+        new Endpoints(settings, core, clients)
+                .mount(
+                        listener,
+                        metricsListener,
+                        auth.filter(),
+                        capabilities,
+                        opamp.server().handler());
+        replicas.register();
+        capabilities.forEach(capability -> capability.start(jobs));
+        listener.start();
+        metricsListener.ifPresent(ThreadHttpServer::start);
+        LOG.log(
+                Level.INFO,
+                "replica {0} answers at {1}",
+                settings.replica(),
+                settings.web().publicUrl());
+    }
+}

@@ -1,5 +1,0 @@
-/** SQL of artifacts. */
-@NullMarked
-package dev.myriarch.artifact.pg;
-
-import org.jspecify.annotations.NullMarked;

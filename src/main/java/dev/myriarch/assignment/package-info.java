@@ -1,5 +1,0 @@
-/** Which fleet and which configuration an agent gets. */
-@NullMarked
-package dev.myriarch.assignment;
-
-import org.jspecify.annotations.NullMarked;

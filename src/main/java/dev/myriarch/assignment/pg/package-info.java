@@ -1,5 +1,0 @@
-/** SQL of rendered configurations. */
-@NullMarked
-package dev.myriarch.assignment.pg;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,138 @@
+package dev.myriarch.delivery.executor;
+
+import dev.myriarch.lib.base.Base64Url;
+import dev.myriarch.lib.base.Pem;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Tokens that GitHub gives to an App, each for one repository. They last an hour, and are kept
+ * almost as long. Thread-safe.
+ */
+final class GithubApps {
+    private static final Duration LIFE = Duration.ofMinutes(50);
+
+    /** What PKCS#8 says before the length of an RSA key: version 0 and the algorithm. */
+    private static final byte[] RSA =
+            HexFormat.of().parseHex("020100300d06092a864886f70d0101010500");
+
+    private final InstantSource clock;
+    private final Map<Installation, Token> tokens = new ConcurrentHashMap<>();
+
+    /**
+     * An App in a repository.
+     *
+     * @param api address of the API
+     * @param app its id
+     */
+    record Installation(String api, String app, String repository) {}
+
+    private record Token(Secret secret, Instant until) {}
+
+    GithubApps(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * @param key of the App, as GitHub gives it out
+     * @param calls makes calls with the credentials that it is given
+     */
+    Secret token(Installation at, Secret key, Function<Supplier<Secret>, ForgeCalls> calls) {
+        Instant now = clock.instant();
+        Token known = tokens.get(at);
+        if (known != null && now.isBefore(known.until())) {
+            return known.secret();
+        }
+        Secret proof = proof(at.app(), privateKey(key), now);
+        ForgeCalls asApp = calls.apply(() -> proof);
+        Map<String, Value> installation =
+                asApp.call("GET", "/repos/%s/installation".formatted(at.repository()), Map.of());
+        if (!(installation.get("id") instanceof Value.Int(BigInteger id))) {
+            throw new LaunchException("GitHub did not return the App's installation ID");
+        }
+        String name = at.repository().substring(at.repository().indexOf('/') + 1);
+        Map<String, Value> given =
+                asApp.call(
+                        "POST",
+                        "/app/installations/%s/access_tokens".formatted(id),
+                        Map.of("repositories", Value.ofTexts(List.of(name))));
+        Secret token = new Secret(ExecutorResponses.text(given, "token"));
+        tokens.put(at, new Token(token, now.plus(LIFE)));
+        return token;
+    }
+
+    /** A signed token that says who the App is; clocks may differ by a minute. */
+    private static Secret proof(String app, PrivateKey key, Instant now) {
+        String claims =
+                part(Value.ofTexts(Map.of("alg", "RS256", "typ", "JWT")))
+                        + "."
+                        + part(
+                                new Value.Mapping(
+                                        Map.of(
+                                                "iss", Value.of(app),
+                                                "iat", Value.of(now.getEpochSecond() - 60),
+                                                "exp", Value.of(now.getEpochSecond() + 480))));
+        try {
+            Signature signature = Signature.getInstance("SHA256withRSA");
+            signature.initSign(key);
+            signature.update(claims.getBytes(StandardCharsets.US_ASCII));
+            return new Secret(claims + "." + Base64Url.encode(signature.sign()));
+        } catch (GeneralSecurityException e) {
+            throw new LaunchException("cannot sign with the GitHub App key", e);
+        }
+    }
+
+    private static String part(Value value) {
+        return Base64Url.encode(Json.write(value).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static PrivateKey privateKey(Secret key) {
+        try {
+            byte[] whole =
+                    Stream.concat(
+                                    Pem.read("RSA PRIVATE KEY", key.reveal()).stream()
+                                            .map(GithubApps::sequence),
+                                    Pem.read("PRIVATE KEY", key.reveal()).stream())
+                            .findFirst()
+                            .orElseThrow(() ->
+                                    new LaunchException(
+                                            "the GitHub App key must be PEM starting with -----BEGIN RSA PRIVATE KEY-----"));
+            return KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(whole));
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new LaunchException("the GitHub App key is corrupt", e);
+        }
+    }
+
+    /** A key of PKCS#1 as PKCS#8, which is what Java reads; its length takes two bytes. */
+    private static byte[] sequence(byte[] key) {
+        return ByteBuffer.allocate(4 + RSA.length + 4 + key.length)
+                .put((byte) 0x30)
+                .put((byte) 0x82)
+                .putShort((short) (RSA.length + 4 + key.length))
+                .put(RSA)
+                .put((byte) 0x04)
+                .put((byte) 0x82)
+                .putShort((short) key.length)
+                .put(key)
+                .array();
+    }
+}

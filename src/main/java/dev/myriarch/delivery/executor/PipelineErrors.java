@@ -1,0 +1,93 @@
+package dev.myriarch.delivery.executor;
+
+import dev.myriarch.delivery.rollout.ChangedPipelines;
+import dev.myriarch.delivery.rollout.CheckFacts;
+import dev.myriarch.delivery.rollout.CheckFacts.NewError;
+import dev.myriarch.delivery.rollout.CheckReply;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.fleet.agent.ShortCause;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Counts the agents of a wave whose components report errors that are new, as far as the change
+ * touches their pipelines. Thread-safe.
+ *
+ * @param rendered the text of a configuration that the server rendered
+ */
+record PipelineErrors(
+        CheckFacts facts, RolloutStore rollouts, Function<ConfigHash, Optional<byte[]>> rendered) {
+    /** Of more, every pipeline counts as changed. */
+    private static final int MOST_CHANGES = 50;
+
+    private static final int TOLD = 3;
+
+    CheckReply of(Rollout rollout, int wave) {
+        List<NewError> errors = facts.newErrors(rollout.id(), wave);
+        if (errors.isEmpty() && facts.reporting(rollout.id(), wave) == 0) {
+            // A collector that has died reports no errors either.
+            return new CheckReply.Nothing(
+                    "no agent in the wave is connected and reporting pipeline health");
+        }
+        if (!errors.isEmpty() && rollout.change().kind() == RolloutKind.CONFIG) {
+            Optional<Set<String>> changed = changed(rollout);
+            errors =
+                    errors.stream()
+                            .filter(error ->
+                                    changed.map(names -> names.contains(error.pipeline()))
+                                            .orElse(true))
+                            .toList();
+        }
+        Set<String> agents = new HashSet<>();
+        errors.forEach(error -> agents.addAll(error.agents()));
+        String text =
+                errors.stream()
+                        .limit(TOLD)
+                        .map(PipelineErrors::words)
+                        .collect(Collectors.joining("; "));
+        int more = errors.size() - TOLD;
+        return new CheckReply.Measured(
+                agents.size(), more > 0 ? "%s; and %d more".formatted(text, more) : text);
+    }
+
+    private static String words(NewError error) {
+        String cause = ShortCause.of(error.example());
+        return "%s in pipeline %s reports errors on %d %s%s"
+                .formatted(
+                        error.component(),
+                        error.pipeline(),
+                        error.agents().size(),
+                        error.agents().size() == 1 ? "agent" : "agents",
+                        cause.isEmpty() ? "" : " (" + cause + ")");
+    }
+
+    /** Empty for all: a text may be gone, or there are too many to compare. */
+    private Optional<Set<String>> changed(Rollout rollout) {
+        RolloutStore.RefChangePage changes = rollouts.changes(rollout.id(), MOST_CHANGES, 0);
+        Set<String> changed = new HashSet<>();
+        for (RolloutStore.RefChange change : changes.items()) {
+            Optional<Set<String>> some =
+                    text(change.refs().from())
+                            .flatMap(before ->
+                                    text(change.refs().to())
+                                            .flatMap(after ->
+                                                    ChangedPipelines.between(before, after)));
+            if (some.isEmpty()) {
+                return Optional.empty();
+            }
+            changed.addAll(some.get());
+        }
+        return changes.total() > MOST_CHANGES ? Optional.empty() : Optional.of(changed);
+    }
+
+    private Optional<byte[]> text(String hash) {
+        return hash.isEmpty() ? Optional.of(new byte[0]) : rendered.apply(new ConfigHash(hash));
+    }
+}

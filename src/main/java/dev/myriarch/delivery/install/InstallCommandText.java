@@ -1,0 +1,136 @@
+package dev.myriarch.delivery.install;
+
+import static dev.myriarch.delivery.install.CommandValues.quote;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Builds the install command that a user copies to a host: a constant script, followed by the
+ * values as separate arguments. No value is ever interpolated into the script.
+ */
+final class InstallCommandText {
+    /** A person puts the enrollment token here; the server does not know it. */
+    static final String TOKEN_PLACEHOLDER = "@@MYRIARCH_ENROLLMENT_TOKEN@@";
+
+    private static final String TOKEN_END = "MYRIARCH_TOKEN_END";
+    private static final String LINUX = script("linux-command.sh");
+    private static final String WINDOWS = script("windows-command.ps1");
+
+    private InstallCommandText() {}
+
+    /**
+     * What a command says besides what its request does.
+     *
+     * @param server where hosts reach the server
+     */
+    record Facts(String server, BundleName bundle, String sha256) {}
+
+    static String of(Facts facts, CommandRequest request) {
+        return facts.bundle().platform().isWindows()
+                ? windows(facts, request)
+                : linux(facts, request);
+    }
+
+    private static boolean isLab(CommandRequest request) {
+        return request.variant() == CommandRequest.Variant.LAB;
+    }
+
+    private static Optional<String> tokenFile(Facts facts, CommandRequest request) {
+        return request.variant() == CommandRequest.Variant.TOKEN_FILE
+                ? Optional.ofNullable(request.tokenFiles().get(facts.bundle().platform().os()))
+                : Optional.empty();
+    }
+
+    private static String linux(Facts facts, CommandRequest request) {
+        Optional<String> tokenFile = tokenFile(facts, request);
+        List<String> values =
+                new ArrayList<>(
+                        List.of(
+                                facts.server(),
+                                facts.bundle().toString(),
+                                facts.sha256(),
+                                isLab(request) ? "=http,https" : "=https",
+                                tokenFile.orElse(""),
+                                request.caFile().orElse("")));
+        values.addAll(options(request, false));
+        String command =
+                "sudo sh -c '%s' sh %s"
+                        .formatted(
+                                LINUX,
+                                values.stream()
+                                        .map(CommandValues::quote)
+                                        .collect(Collectors.joining(" ")));
+        return tokenFile.isPresent()
+                ? command + "\n"
+                : "%s <<'%s'\n%s\n%s\n".formatted(command, TOKEN_END, TOKEN_PLACEHOLDER, TOKEN_END);
+    }
+
+    private static String windows(Facts facts, CommandRequest request) {
+        Optional<String> tokenFile = tokenFile(facts, request);
+        return """
+        & { param([hashtable]$P)
+        %s
+        } @{
+        Server = %s
+        Bundle = %s
+        Sha256 = %s
+        %s = %s
+        Options = @(%s)
+        }
+        """
+                .formatted(
+                        WINDOWS,
+                        quote(facts.server()),
+                        quote(facts.bundle().toString()),
+                        quote(facts.sha256()),
+                        tokenFile.isPresent() ? "TokenFile" : "Token",
+                        quote(tokenFile.orElse(TOKEN_PLACEHOLDER)),
+                        options(request, true).stream()
+                                .map(CommandValues::quote)
+                                .collect(Collectors.joining(", ")));
+    }
+
+    /** Options of the installer, each name and each value an argument of its own. */
+    private static List<String> options(CommandRequest request, boolean isWindows) {
+        List<String> options = new ArrayList<>();
+        CommandValues.ATTRIBUTES.forEach((key, attribute) -> {
+            String value = request.attributes().get(key);
+            if (value != null) {
+                options.addAll(List.of(isWindows ? attribute.windows() : attribute.linux(), value));
+            }
+        });
+        request.fleet()
+                .ifPresent(name -> options.addAll(List.of(isWindows ? "-Fleet" : "--fleet", name)));
+        request.version()
+                .ifPresent(version ->
+                        options.addAll(
+                                List.of(
+                                        isWindows ? "-CollectorVersion" : "--collector-version",
+                                        version.toString())));
+        if (isLab(request)) {
+            options.add(isWindows ? "-Insecure" : "--insecure");
+        }
+        return options;
+    }
+
+    /** Without its comments, which explain it to us. */
+    private static String script(String name) {
+        try (InputStream file =
+                Objects.requireNonNull(InstallCommandText.class.getResourceAsStream(name), name)) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.strip().startsWith("#"))
+                    .collect(Collectors.joining("\n"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the program lacks its resource " + name, e);
+        }
+    }
+}

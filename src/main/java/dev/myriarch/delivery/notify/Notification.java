@@ -1,0 +1,40 @@
+package dev.myriarch.delivery.notify;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Something that people are told.
+ *
+ * @param key what it is about: of two with the same event and key only the first is sent
+ * @param summary what happened, and what to do next
+ * @param facts names and values, in the order in which they are shown
+ * @param path of the page that shows more, below the public URL
+ */
+public record Notification(
+        NotificationEvent event,
+        String key,
+        String title,
+        String summary,
+        Map<String, String> facts,
+        String path,
+        Instant at) {
+    private static final int LONGEST_TITLE = 150;
+    private static final int LONGEST_TEXT = 1_500;
+    private static final int LONGEST_FACT = 300;
+
+    /** Texts come from others too, and receivers refuse long ones. */
+    public Notification {
+        title = cut(title, LONGEST_TITLE);
+        summary = cut(summary, LONGEST_TEXT);
+        Map<String, String> shown = new LinkedHashMap<>();
+        facts.forEach((name, value) -> shown.put(name, cut(value, LONGEST_FACT)));
+        facts = Collections.unmodifiableMap(shown);
+    }
+
+    private static String cut(String text, int length) {
+        return text.length() <= length ? text : text.substring(0, length - 1) + "…";
+    }
+}

@@ -1,0 +1,65 @@
+package dev.myriarch.delivery.notify;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** What people are told of. The names are in settings, so an event keeps its name. */
+public enum NotificationEvent {
+    RELEASE_NEW("release.new", Severity.INFO),
+    RELEASE_BREAKING("release.breaking", Severity.WARNING),
+    ROLLOUT_STARTED("rollout.started", Severity.INFO),
+    ROLLOUT_WAITING_APPROVAL("rollout.waiting_approval", Severity.WARNING),
+    ROLLOUT_PAUSED("rollout.paused", Severity.WARNING),
+    ROLLOUT_FAILED("rollout.failed", Severity.CRITICAL),
+    ROLLOUT_COMPLETED("rollout.completed", Severity.INFO),
+    ROLLOUT_ROLLED_BACK("rollout.rolled_back", Severity.WARNING),
+    /** A rollout that moves agents and has made no progress for longer than it may take. */
+    ROLLOUT_STUCK("rollout.stuck", Severity.CRITICAL),
+    GITOPS_SYNC_FAILED("gitops.sync_failed", Severity.CRITICAL),
+    /** Many agents of a fleet are gone for a while. */
+    AGENT_OFFLINE_MANY("agent.offline_many", Severity.CRITICAL),
+    /**
+     * Where the audit log ends, once a day, so that somebody outside can tell whether it was
+     * rewritten. Only channels that name it get it.
+     */
+    AUDIT_END("audit.end", Severity.INFO),
+    /** Somebody tries a channel out. */
+    TEST("test", Severity.INFO);
+
+    private final String text;
+    private final Severity severity;
+
+    /** From the least to the worst. */
+    public enum Severity {
+        INFO,
+        WARNING,
+        CRITICAL;
+
+        /** Text in settings and messages: lower case. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public static Severity of(String text) {
+            return valueOf(text.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    NotificationEvent(String text, Severity severity) {
+        this.text = text;
+        this.severity = severity;
+    }
+
+    public String text() {
+        return text;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+
+    public static Optional<NotificationEvent> of(String text) {
+        return Arrays.stream(values()).filter(each -> each.text.equals(text)).findFirst();
+    }
+}

@@ -1,0 +1,256 @@
+package dev.myriarch.delivery.notify.io;
+
+import dev.myriarch.delivery.notify.ChannelState;
+import dev.myriarch.delivery.notify.Notification;
+import dev.myriarch.delivery.notify.io.ChannelSender.Result;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.outbound.HttpCaller;
+import dev.myriarch.platform.cluster.KeyValueStore;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.URI;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Sends notifications to the channels that want them, each in its own time. What was sent is marked
+ * for all replicas, so that two leaders in a row do not say the same. Thread-safe.
+ */
+public final class Notifier implements AutoCloseable {
+    private static final Logger LOG = System.getLogger("dev.myriarch.notify");
+    private static final int ATTEMPTS = 3;
+
+    /** A replica that ends while it sends is followed by another one after this time. */
+    private static final Duration CLAIM = Duration.ofMinutes(2);
+
+    private static final Duration MEMORY = Duration.ofDays(7);
+
+    private static final Duration END = Duration.ofSeconds(5);
+
+    /** More than this at once would be a flood that nobody reads. */
+    private static final int MOST_AT_ONCE = 200;
+
+    private final List<NotificationChannel> channels;
+    private final ChannelSender sender;
+    private final KeyValueStore marks;
+    private final ChannelState.Store states;
+    private final InstantSource clock;
+    private final Patience patience;
+    private final Observer observer;
+    private final Semaphore room = new Semaphore(MOST_AT_ONCE);
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** Hears what came of each message, for metrics. */
+    @FunctionalInterface
+    public interface Observer {
+        void sent(String channel, boolean succeeded);
+    }
+
+    /**
+     * How long a receiver may take.
+     *
+     * @param limit of one attempt
+     * @param pause before the second attempt; the next one is five times as long
+     */
+    public record Patience(Duration limit, Duration pause) {
+        public static final Patience DEFAULT =
+                new Patience(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    }
+
+    /**
+     * The stores of the notifier.
+     *
+     * @param marks of what was sent
+     */
+    public record Memory(KeyValueStore marks, ChannelState.Store states) {}
+
+    public Notifier(
+            List<NotificationChannel> channels,
+            HttpCaller http,
+            URI publicUrl,
+            Memory memory,
+            InstantSource clock,
+            Patience patience,
+            Observer observer) {
+        this.channels = List.copyOf(channels);
+        this.sender = new ChannelSender(http, publicUrl, patience.limit(), clock);
+        this.marks = memory.marks();
+        this.states = memory.states();
+        this.clock = clock;
+        this.patience = patience;
+        this.observer = observer;
+    }
+
+    /** Sends it soon, unless it was sent already; returns at once. */
+    public void send(Notification notification) {
+        send(notification, () -> {});
+    }
+
+    /**
+     * The same for what is stored until then.
+     *
+     * @param over called when nobody has to say it any more; not when this replica stops before it
+     *     was taken, or leaves it to another one
+     */
+    public void send(Notification notification, Runnable over) {
+        List<NotificationChannel> wanting =
+                channels.stream()
+                        .filter(channel -> channel.route().takes(notification.event()))
+                        .toList();
+        if (wanting.isEmpty()) {
+            over.run();
+            return;
+        }
+        if (threads.isShutdown()) {
+            return;
+        }
+        if (!room.tryAcquire()) {
+            LOG.log(
+                    Level.WARNING,
+                    "not sent, because {0} others are on their way: {1}",
+                    MOST_AT_ONCE,
+                    notification.title());
+            return;
+        }
+        threads.execute(() -> {
+            try {
+                if (sendOnce(notification, wanting)) {
+                    over.run();
+                }
+            } catch (RuntimeException e) {
+                LOG.log(Level.WARNING, "a notification was not sent", e);
+            } finally {
+                room.release();
+            }
+        });
+    }
+
+    /** Whether it was said, now or before, or all attempts failed. */
+    private boolean sendOnce(Notification notification, List<NotificationChannel> wanting) {
+        String mark = mark(notification);
+        if (marks.find("notify/sent/" + mark).isPresent()) {
+            return true;
+        }
+        if (!marks.putIfAbsent("notify/claim/" + mark, new byte[0], CLAIM)) {
+            return false;
+        }
+        AtomicBoolean isTaken = new AtomicBoolean();
+        try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
+            wanting.forEach(channel ->
+                    each.execute(() -> {
+                        if (deliver(channel, notification)) {
+                            isTaken.set(true);
+                        }
+                    }));
+        }
+        // Not marked as sent if delivery failed: it is sent again when the trouble is next seen.
+        if (isTaken.get()) {
+            marks.putIfAbsent("notify/sent/" + mark, new byte[0], MEMORY);
+        }
+        return isTaken.get() || !threads.isShutdown();
+    }
+
+    private static String mark(Notification notification) {
+        String text = notification.event().text() + " " + notification.key();
+        return Sha256.hex(text);
+    }
+
+    /** What this was about is over: when it comes again, it is sent again. */
+    public void forget(Notification notification) {
+        marks.delete("notify/sent/" + mark(notification));
+        marks.delete("notify/claim/" + mark(notification));
+    }
+
+    /** Whether the receiver took it. */
+    private boolean deliver(NotificationChannel channel, Notification notification) {
+        Duration wait = patience.pause();
+        Result result = sender.send(channel, notification);
+        for (int attempt = 1;
+                attempt < ATTEMPTS && result instanceof Result.Failed failed && !failed.isFinal();
+                attempt++) {
+            try {
+                Thread.sleep(wait);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+            wait = wait.multipliedBy(5);
+            result = sender.send(channel, notification);
+        }
+        note(channel, notification, result);
+        return result instanceof Result.Taken;
+    }
+
+    private void note(NotificationChannel channel, Notification notification, Result result) {
+        Optional<String> problem =
+                result instanceof Result.Failed failed
+                        ? Optional.of(failed.reason())
+                        : Optional.empty();
+        observer.sent(channel.name(), problem.isEmpty());
+        problem.ifPresent(reason ->
+                LOG.log(
+                        Level.WARNING,
+                        "the channel {0} did not accept \"{1}\": {2}",
+                        channel.name(),
+                        notification.title(),
+                        reason));
+        states.save(
+                channel.name(),
+                ChannelState.after(
+                        states.find(channel.name()),
+                        notification.event(),
+                        problem,
+                        clock.instant()));
+    }
+
+    /**
+     * Sends to one channel, whatever it wants to hear, and waits for the answer.
+     *
+     * @return what the receiver said
+     * @throws MyriarchException when there is no such channel, or when it did not take the message
+     */
+    public String test(String name, Notification notification) {
+        NotificationChannel channel =
+                channels.stream()
+                        .filter(each -> each.name().equals(name))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new MyriarchException(
+                                        ErrorCode.NOT_FOUND,
+                                        "the settings have no channel " + name));
+        Result result = sender.send(channel, notification);
+        note(channel, notification, result);
+        return switch (result) {
+            case Result.Taken(String answer) -> answer;
+            case Result.Failed(String reason, _) ->
+                    throw new MyriarchException(ErrorCode.UNAVAILABLE, reason);
+        };
+    }
+
+    public List<NotificationChannel> channels() {
+        return channels;
+    }
+
+    /** Lets what is on its way arrive, for a few seconds. */
+    @Override
+    public void close() {
+        threads.shutdown();
+        try {
+            if (!threads.awaitTermination(END.toMillis(), TimeUnit.MILLISECONDS)) {
+                threads.shutdownNow();
+            }
+        } catch (InterruptedException e) {
+            threads.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.myriarch.delivery.notify.trigger;
+
+import dev.myriarch.delivery.notify.Notices;
+import dev.myriarch.delivery.notify.Notification;
+import dev.myriarch.delivery.notify.io.Notifier;
+import dev.myriarch.delivery.notify.pg.OfflineAgentsPg;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.sync.GitopsStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Supplier;
+
+/**
+ * Checks for persistent problems that cause no event (a failing sync, many offline agents, a stuck
+ * rollout) and sends one notification for each. It reads only stored state, so the next leader
+ * finds the same problems. Thread-safe.
+ */
+public final class AlertEvaluator {
+    private static final int PERCENT = 100;
+
+    /** A single offline host raises no alert, however small its fleet is. */
+    private static final int MIN_OFFLINE_AGENTS = 2;
+
+    /** What a rollout may be late in addition to everything that it waits for. */
+    private static final Duration MARGIN = Duration.ofMinutes(5);
+
+    private final OfflineThreshold threshold;
+    private final Notifier notifier;
+    private final Supplier<GitopsStatus> gitops;
+    private final OfflineAgentsPg offline;
+    private final RolloutStore rollouts;
+
+    /**
+     * When the offline agents of a fleet raise an alert.
+     *
+     * @param percent minimum share of the fleet
+     * @param duration how long these agents must have been offline
+     */
+    public record OfflineThreshold(int percent, Duration duration) {}
+
+    public AlertEvaluator(
+            OfflineThreshold threshold,
+            Notifier notifier,
+            Supplier<GitopsStatus> gitops,
+            OfflineAgentsPg offline,
+            RolloutStore rollouts) {
+        this.threshold = threshold;
+        this.notifier = notifier;
+        this.gitops = gitops;
+        this.offline = offline;
+        this.rollouts = rollouts;
+    }
+
+    public void evaluate(Instant now) {
+        GitopsStatus status = gitops.get();
+        if (status.state().equals("error")
+                && (!status.message().isEmpty()
+                        || status.issues().stream().anyMatch(Issue::isError))) {
+            notifier.send(Notices.syncFailed(status, now));
+        }
+        offline.count(now.minus(threshold.duration())).forEach(fleet -> evaluate(fleet, now));
+        rollouts.live().stream()
+                .filter(rollout -> isStuck(rollout, now))
+                .forEach(rollout ->
+                        notifier.send(
+                                Notices.stuck(
+                                        rollout,
+                                        rollouts.failures(rollout),
+                                        rollout.state().updatedAt(),
+                                        now)));
+    }
+
+    private void evaluate(OfflineAgentsPg.Fleet fleet, Instant now) {
+        Notification notice =
+                Notices.offline(
+                        fleet.name(), fleet.gone(), fleet.total(), threshold.duration(), now);
+        if (fleet.gone() >= MIN_OFFLINE_AGENTS
+                && fleet.gone() * PERCENT >= fleet.total() * threshold.percent()) {
+            notifier.send(notice);
+        } else {
+            notifier.forget(notice);
+        }
+    }
+
+    /** Agents are on their way, and nothing came of it for longer than the policy allows. */
+    private static boolean isStuck(Rollout rollout, Instant now) {
+        RolloutStatus status = rollout.state().status();
+        int moving =
+                rollout.counts().of(TargetStatus.IN_PROGRESS)
+                        + rollout.counts().of(TargetStatus.VERIFYING);
+        if (moving == 0
+                || (status != RolloutStatus.RUNNING && status != RolloutStatus.ROLLING_BACK)) {
+            return false;
+        }
+        PolicySnapshot.Timing timing = PolicyJson.read(rollout.policy()).timing();
+        Duration longest =
+                timing.applyTimeout()
+                        .plus(timing.healthWait())
+                        .plus(timing.offlineGracePeriod())
+                        .plus(MARGIN);
+        return rollout.state().updatedAt().plus(longest).isBefore(now);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.myriarch.delivery.notify.trigger;
+
+import dev.myriarch.delivery.notify.Notices;
+import dev.myriarch.delivery.notify.Notification;
+import dev.myriarch.delivery.notify.io.Notifier;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.pg.PendingNotices;
+import java.util.Optional;
+
+/**
+ * Sends the pending notifications of rollout decisions, including those that a replica stored and
+ * did not send before it stopped. Thread-safe.
+ */
+public final class RolloutNotifier {
+    private final PendingNotices pending;
+    private final RolloutStore rollouts;
+    private final Notifier notifier;
+
+    public RolloutNotifier(PendingNotices pending, RolloutStore rollouts, Notifier notifier) {
+        this.pending = pending;
+        this.rollouts = rollouts;
+        this.notifier = notifier;
+    }
+
+    /** Starts sending every pending notification. */
+    public void sendPending() {
+        for (PendingNotices.Pending each : pending.list()) {
+            // Some kinds have no notification, and neither have deleted rollouts.
+            message(each)
+                    .ifPresentOrElse(
+                            message -> notifier.send(message, () -> pending.remove(each)),
+                            () -> pending.remove(each));
+        }
+    }
+
+    private Optional<Notification> message(PendingNotices.Pending each) {
+        Effect.Notify notice = each.notice();
+        return rollouts.find(notice.rollout())
+                .flatMap(rollout ->
+                        Notices.rollout(
+                                each.key(),
+                                notice.type(),
+                                notice.text(),
+                                rollout,
+                                rollouts.failures(rollout),
+                                each.at()));
+    }
+}

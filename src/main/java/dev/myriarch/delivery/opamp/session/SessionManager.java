@@ -1,0 +1,491 @@
+package dev.myriarch.delivery.opamp.session;
+
+import dev.myriarch.delivery.opamp.decision.IdentityRules;
+import dev.myriarch.delivery.opamp.decision.SessionState;
+import dev.myriarch.delivery.opamp.spi.OpampMetrics;
+import dev.myriarch.delivery.opamp.spi.OpampPorts;
+import dev.myriarch.delivery.opamp.spi.OpampSettings;
+import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
+import dev.myriarch.delivery.opamp.wire.AgentMessage;
+import dev.myriarch.delivery.opamp.wire.OpampTransport;
+import dev.myriarch.delivery.opamp.wire.Peer;
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.lib.base.FailureLog;
+import dev.myriarch.lib.proto.ServerToAgent;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.DisconnectCause;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Opens, uses and ends sessions. Thread-safe. */
+public final class SessionManager {
+    private static final Logger LOG = System.getLogger("dev.myriarch.opamp");
+
+    /** Policy violation (RFC 6455 section 7.4.1). */
+    public static final int CLOSE_POLICY = 1008;
+
+    private static final String FLAPPING =
+            "two machines under one host name use this instance UID at the same time; the newer"
+                    + " one gets its own";
+
+    private static final String POLLING =
+            "two machines under one host name poll with this instance UID; the one that counts"
+                    + " lower gets its own";
+
+    private final OpampPorts ports;
+    private final AgentStore store;
+    private final AgentSessions sessions;
+    private final ChangeWriter writer;
+    private final MessageProcessor processor;
+    private final PushSender pushes;
+    private final Rebinding rebinding;
+    private final OperatorRequests requests;
+    private final Presence presence;
+    private final PackageOffering packages;
+    private final SessionFlapDetector flapDetector = new SessionFlapDetector();
+    private final Backpressure backpressure = new Backpressure();
+    private final UidConflictRecorder conflicts;
+    private final CrossReplicaCloneDetector cloneDetector;
+    private final Duration mostForOlder;
+    private final FailureLog failures;
+    private volatile boolean stopping;
+
+    public SessionManager(
+            OpampPorts ports,
+            OpampSettings settings,
+            AgentSessions sessions,
+            OpampMetrics metrics) {
+        this.ports = ports;
+        this.store = ports.inventory().store();
+        this.sessions = sessions;
+        this.writer = new ChangeWriter(store, ports.inventory().audited(), settings.replica());
+        this.failures = new FailureLog(LOG, ports.clock());
+        this.mostForOlder = settings.sendTimeout();
+        this.presence = new Presence(ports, sessions, writer);
+        this.conflicts = new UidConflictRecorder(store, writer);
+        this.cloneDetector =
+                new CrossReplicaCloneDetector(
+                        store, ports.bus(), conflicts, writer, settings.replica());
+        this.rebinding =
+                new Rebinding(
+                        ports.authenticator(), ports.inventory().audited(), settings.rebind());
+        this.requests =
+                new OperatorRequests(
+                        store,
+                        writer,
+                        id -> presence.publish(List.of(id)),
+                        metrics,
+                        ports.inventory().readOnly());
+        this.packages = new PackageOffering(ports.inventory().packages(), store, writer, metrics);
+        OpampPorts.Inventory inventory =
+                ports.inventory().with(new RenderedBodies(ports.inventory().rendered()));
+        SessionRefresh refresh =
+                new SessionRefresh(
+                        sessions,
+                        store,
+                        writer,
+                        ports.bus(),
+                        cloneDetector,
+                        packages,
+                        settings.offlineAfter());
+        ConfigProver prover = new ConfigProver(inventory, ports.redactor(), writer, metrics);
+        this.processor =
+                new MessageProcessor(
+                        ports,
+                        writer,
+                        presence.lastSeen(),
+                        refresh,
+                        new MessageProcessor.Steps(
+                                new FleetEvaluation(inventory.assigner(), refresh, failures),
+                                new UpdaterLinking(
+                                        store, inventory.links(), writer, ports.bus(), failures),
+                                new ResponseBuilder(
+                                        inventory,
+                                        writer,
+                                        packages,
+                                        prover,
+                                        settings.staleApplyingAfter(),
+                                        metrics),
+                                prover,
+                                requests));
+        this.pushes = new PushSender(ports, sessions, processor, backpressure, metrics, failures);
+    }
+
+    FailureLog failures() {
+        return failures;
+    }
+
+    public Backpressure backpressure() {
+        return backpressure;
+    }
+
+    public PushSender pushes() {
+        return pushes;
+    }
+
+    /** The outcome of the first message of an agent on a connection. */
+    sealed interface Opening {
+        record Opened(AgentSession session) implements Opening {}
+
+        record Clone() implements Opening {}
+
+        record Foreign() implements Opening {}
+
+        record Full() implements Opening {}
+    }
+
+    /** The outcome of a message. */
+    sealed interface Processed {
+        record Answered(ServerToAgent answer) implements Processed {}
+
+        record Clone() implements Processed {}
+
+        /** A newer connection speaks for the agent now. */
+        record Replaced() implements Processed {}
+    }
+
+    Opening open(Peer peer, Optional<PushChannel> channel, AgentMessage message) {
+        Optional<AgentSession> pooled = pooled(peer, message.id());
+        if (pooled.isPresent()) {
+            return new Opening.Opened(pooled.get());
+        }
+        Instant now = ports.clock().instant();
+        Optional<Agent> stored = store.find(message.id());
+        boolean foreign =
+                IdentityRules.ofCredential(
+                                stored.map(Agent::credential), peer.credential().credential())
+                        instanceof IdentityRules.Claim.Foreign;
+        boolean rebound = foreign && rebinding.rebinds(stored.orElseThrow(), peer, now);
+        if (foreign && !rebound) {
+            conflicts.add(message.id(), peer, "another credential claims this agent", now);
+            return new Opening.Foreign();
+        }
+        Optional<String> rival =
+                stored.filter(agent -> agent.connection().online())
+                        .map(agent -> agent.description().hostName());
+        if (IdentityRules.ofHost(rival, message) instanceof IdentityRules.Claim.Clone clone) {
+            conflicts.add(message.id(), peer, cloneText(clone), now);
+            return new Opening.Clone();
+        }
+        if (isFlapping(peer, channel, message, now)) {
+            conflicts.add(message.id(), peer, FLAPPING, now);
+            sessions.find(message.id()).ifPresent(this::askForEverything);
+            return new Opening.Clone();
+        }
+        boolean bound = stored.filter(a -> rebinding.bindsReleased(a, peer, now)).isPresent();
+        AgentSession session =
+                new AgentSession(
+                        peer,
+                        channel,
+                        rival,
+                        packages.read(
+                                SessionState.start(message.id(), peer.transport(), stored, now)));
+        session.opensWith(message);
+        if (rebound || bound) {
+            session.beginsWithAssignment();
+        }
+        session.owesLink(stored.filter(agent -> UpdaterLinking.isOwed(agent, peer)).isPresent());
+        return switch (sessions.register(session)) {
+            case AgentSessions.Registration.Full _ -> new Opening.Full();
+            case AgentSessions.Registration.Registered(var replaced) -> {
+                replaced.ifPresent(older -> {
+                    dismiss(older);
+                    outlast(older, session);
+                    session.wantRefresh();
+                });
+                begin(session, message, stored);
+                yield new Opening.Opened(session);
+            }
+        };
+    }
+
+    /**
+     * The copy's reports were stored as the original's, and the original only sends changes, so it
+     * is asked for its full state.
+     */
+    private void askForEverything(AgentSession original) {
+        pushes.later(() -> {
+            original.turn.lock();
+            try {
+                original.wantRefresh();
+                original.state(original.state().withFullStateWanted(true));
+            } finally {
+                original.turn.unlock();
+            }
+            pushes.push(original);
+        });
+    }
+
+    /** Whether the connection would displace another one that displaced it before. */
+    private boolean isFlapping(
+            Peer peer, Optional<PushChannel> channel, AgentMessage message, Instant now) {
+        return channel.isPresent()
+                && !peer.credential().multiplex()
+                && sessions.find(message.id())
+                        .filter(older -> older.channel().isPresent())
+                        .filter(older -> !older.peer().credential().multiplex())
+                        .filter(older -> flapDetector.isClone(older, message, now))
+                        .isPresent();
+    }
+
+    /**
+     * An agent that is connected to another replica stays there until the newcomer has said who it
+     * is: it may be a copy on another machine.
+     */
+    private void begin(AgentSession session, AgentMessage message, Optional<Agent> stored) {
+        boolean done = false;
+        try {
+            if (stored.isPresent()) {
+                session.announceLater(stored.get());
+                if (session.connection().isEmpty()
+                        || message.report().description().isPresent()
+                        || !cloneDetector.isElsewhere(stored.get())) {
+                    announce(session, stored.get());
+                }
+            }
+            done = true;
+        } finally {
+            if (!done) {
+                sessions.remove(session);
+            }
+        }
+    }
+
+    /** From now on the agent belongs to the session, and what is stored of it does not change. */
+    private void announce(AgentSession session, Agent stored) {
+        presence.connected(session, stored);
+        session.announced();
+        if (cloneDetector.isElsewhere(stored)) {
+            cloneDetector.moved(stored);
+            // The older connection may have been in the middle of a message.
+            session.wantRefresh();
+        }
+    }
+
+    /** Polls of one agent with one credential share a session, whatever connection they use. */
+    private Optional<AgentSession> pooled(Peer peer, AgentId id) {
+        return sessions.find(id)
+                .filter(session ->
+                        peer.transport() == OpampTransport.HTTP
+                                && session.peer().transport() == OpampTransport.HTTP
+                                && session.peer()
+                                        .credential()
+                                        .credential()
+                                        .equals(peer.credential().credential()));
+    }
+
+    /** The connection of a gateway stays, for the other agents on it. */
+    private void dismiss(AgentSession older) {
+        older.channel()
+                .filter(_ -> !older.peer().credential().multiplex())
+                .ifPresent(channel ->
+                        pushes.later(
+                                () -> channel.close(CLOSE_POLICY, "a newer connection took over")));
+    }
+
+    /**
+     * Waits until nothing more is written for {@code older}, which may be in the middle of a
+     * message. What was read of the agent before that may miss it, and the newer connection would
+     * take for stored what is not.
+     */
+    private void outlast(AgentSession older, AgentSession newer) {
+        releasePermitIfBusy(older);
+        try {
+            if (older.turn.tryLock(mostForOlder.toNanos(), TimeUnit.NANOSECONDS)) {
+                older.turn.unlock();
+            } else {
+                LOG.log(Level.WARNING, "agent " + older.id() + ": its connection before is busy");
+                pushes.later(() -> pushAfter(older, newer));
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The older one may still store an assignment, of which nobody else would tell the newer. */
+    private void pushAfter(AgentSession older, AgentSession newer) {
+        older.awaitTurn();
+        pushes.queue(newer);
+    }
+
+    /** Whether a connection speaks for the agent, here or on another replica. */
+    boolean isHeld(AgentId id) {
+        return sessions.find(id).isPresent() || cloneDetector.isHeldElsewhere(id);
+    }
+
+    /** An agent that another replica held is connected to {@code replica} now. */
+    public void moved(AgentId id, String replica) {
+        sessions.find(id)
+                .ifPresent(session ->
+                        cloneDetector.movedTo(session, replica, ports.clock().instant()));
+    }
+
+    /**
+     * Something of an agent changed. Where two connections claim it, the end of one may have taken
+     * it offline while the other goes on.
+     */
+    public boolean isContested(AgentId id) {
+        return sessions.find(id).flatMap(AgentSession::rival).isPresent();
+    }
+
+    /**
+     * @param peer who sent this very message; polls of one session may come from several
+     * @param messages of which only the first can say who the agent is
+     */
+    Processed process(AgentSession session, Peer peer, List<AgentMessage> messages) {
+        AgentMessage message = messages.getFirst();
+        releasePermitIfBusy(session);
+        session.turn.lock();
+        try {
+            if (session.ended() || !sessions.isCurrent(session)) {
+                return new Processed.Replaced();
+            }
+            if (IdentityRules.ofHost(rivalHost(session, peer), message)
+                    instanceof IdentityRules.Claim.Clone clone) {
+                conflicts.add(session.id(), peer, cloneText(clone), ports.clock().instant());
+                return new Processed.Clone();
+            }
+            Instant now = ports.clock().instant();
+            if (cloneDetector.isClone(session, peer, message, now)) {
+                return new Processed.Clone();
+            }
+            if (session.channel().isEmpty() && flapDetector.isPollingClone(session, message, now)) {
+                conflicts.add(session.id(), peer, POLLING, now);
+                return new Processed.Clone();
+            }
+            // The first message alone does not tell; see begin.
+            if (message.report().description().isPresent()
+                    || session.heard().sequence().isPresent()) {
+                session.unannounced().ifPresent(stored -> announce(session, stored));
+            }
+            return answer(session, messages);
+        } finally {
+            session.turn.unlock();
+        }
+    }
+
+    /**
+     * An agent may have nothing more to say for a long time, so what failed is not left to its next
+     * message.
+     */
+    private Processed answer(AgentSession session, List<AgentMessage> messages) {
+        boolean done = false;
+        try {
+            ServerToAgent answer = processor.process(session, messages);
+            done = !FleetEvaluation.isOwed(session);
+            return new Processed.Answered(answer);
+        } finally {
+            if (!done) {
+                pushes.owe(session);
+            }
+        }
+    }
+
+    /**
+     * Like {@link #process}, for a heartbeat, when it takes nothing but the session; on a thread
+     * that must not wait; the answer is framed. Empty when nothing has happened.
+     */
+    Optional<byte[]> processNow(AgentSession session, AgentMessage heartbeat) {
+        // Agents that poll or have a rival need the checks of process.
+        if (session.channel().isEmpty()
+                || session.rival().isPresent()
+                || session.unannounced().isPresent()
+                || !session.turn.tryLock()) {
+            return Optional.empty();
+        }
+        try {
+            return session.ended() || !sessions.isCurrent(session)
+                    ? Optional.empty()
+                    : processor.processNow(session, heartbeat).map(session::framed);
+        } finally {
+            session.turn.unlock();
+        }
+    }
+
+    /** Polls from two addresses under one UID may come from two machines. */
+    private static Optional<String> rivalHost(AgentSession session, Peer peer) {
+        return session.peer().remoteAddress().equals(peer.remoteAddress())
+                ? session.rivalHost()
+                : Optional.of(session.state().agent().description().hostName());
+    }
+
+    /** Leader: forgets requests and conflicts that are old; returns whose they were. */
+    public List<AgentId> expire() {
+        Instant now = ports.clock().instant();
+        List<AgentId> changed = new ArrayList<>(requests.expire(now));
+        changed.addAll(conflicts.expire(now));
+        return changed;
+    }
+
+    /** The connection of the agent is over. Only the current session takes it offline. */
+    void end(AgentSession session, Presence.Ending ending) {
+        releasePermitIfBusy(session);
+        session.turn.lock();
+        try {
+            pushes.forget(session);
+            if (!session.end() || !sessions.remove(session)) {
+                return;
+            }
+            // At a planned stop all agents of the replica go offline in one statement.
+            if (!stopping) {
+                presence.disconnected(session, ending);
+            }
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "agent " + session.id() + ": could not be marked offline", e);
+        } finally {
+            session.turn.unlock();
+        }
+    }
+
+    /** The session belongs to a clone: the original may come back under its UID. */
+    void giveUp(AgentSession session) {
+        end(session, Presence.Ending.of(DisconnectCause.NETWORK));
+    }
+
+    private static String cloneText(IdentityRules.Claim.Clone clone) {
+        return "host %s claims the instance UID of %s, which is online; it gets its own"
+                .formatted(clone.host(), clone.originalHost());
+    }
+
+    public void flushLastSeen() {
+        presence.lastSeen().flush(store);
+    }
+
+    public void flushEvents() {
+        presence.flushEvents();
+    }
+
+    public void onlyReplica(boolean isOnly) {
+        writer.onlyReplica(isOnly);
+    }
+
+    /** Writes everything that is collected in memory. */
+    public void flushAll() {
+        presence.flushAll();
+    }
+
+    /** From now on the end of a session writes nothing. */
+    public void stop() {
+        stopping = true;
+        pushes.stop();
+    }
+
+    public void publish(List<AgentId> ids) {
+        presence.publish(ids);
+    }
+
+    /** A push keeps the turn for as long as its agent does not read. */
+    private static void releasePermitIfBusy(AgentSession session) {
+        if (session.turn.isLocked()) {
+            MessageConcurrencyLimiter.releasePermit();
+        }
+    }
+}

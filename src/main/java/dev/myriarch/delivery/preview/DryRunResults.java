@@ -1,0 +1,191 @@
+package dev.myriarch.delivery.preview;
+
+import dev.myriarch.delivery.preview.Preview.Loss;
+import dev.myriarch.delivery.preview.Preview.LossKind;
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.Assignment;
+import dev.myriarch.fleet.assignment.AssignmentChange;
+import dev.myriarch.fleet.assignment.AssignmentDecider.Decision;
+import dev.myriarch.fleet.assignment.AssignmentDryRun;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.sync.FleetLosses;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.AgentKind;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Collects the result of evaluating all agents, by fleet. Confined to one preview. */
+final class DryRunResults implements AssignmentDryRun.Listener {
+    private static final int MAX_EXAMPLES = 5;
+
+    /** A template can give each agent a reason of its own. */
+    private static final int MAX_REASONS = 100;
+
+    /** Where every agent has a configuration of its own, texts of all would fill the memory. */
+    private static final long MAX_BYTES = 32L << 20;
+
+    private final Map<String, Members> fleets = new TreeMap<>();
+    private final Map<LossKey, LossCount> losses = new LinkedHashMap<>();
+    private final Map<ConfigHash, byte[]> texts = new HashMap<>();
+    private FleetLosses.Losses moves = FleetLosses.Losses.NONE;
+    private long bytes;
+    private int agents;
+
+    private final Snapshot candidate;
+
+    DryRunResults(Snapshot candidate) {
+        this.candidate = candidate;
+    }
+
+    private record LossKey(LossKind kind, Optional<String> fleet, String reason) {}
+
+    private static final class LossCount {
+        private final List<String> examples = new ArrayList<>();
+        private int agents;
+    }
+
+    /** A fleet as it would be. */
+    static final class Members {
+        /** Agents that are to get something else than now, or than the active revision has. */
+        private final Map<AgentId, AssignmentChange> touched = new LinkedHashMap<>();
+
+        private Optional<String> version = Optional.empty();
+        private int outdated;
+        private int agents;
+
+        Map<AgentId, AssignmentChange> touched() {
+            return touched;
+        }
+
+        /** The target version, where it is another one than now. */
+        Optional<String> version() {
+            return version;
+        }
+
+        /** Collectors that run another version than {@link #version}. */
+        int outdated() {
+            return outdated;
+        }
+
+        int agents() {
+            return agents;
+        }
+    }
+
+    @Override
+    public void onDecision(Agent agent, Decision decision) {
+        // Updaters belong to a host whose collector is counted, and an SDK is no collector.
+        agents += agent.kind() == AgentKind.UPDATER || agent.kind() == AgentKind.SDK ? 0 : 1;
+        AssignmentChange change = decision.change();
+        Assignment before = agent.assignment();
+        moves = moves.plus(before.fleet(), change.fleet(), candidate);
+        lossOf(decision, before).ifPresent(key -> count(key, agent));
+        change.fleet()
+                .ifPresent(fleet ->
+                        join(fleets.computeIfAbsent(fleet, _ -> new Members()), agent, decision));
+    }
+
+    private void join(Members members, Agent agent, Decision decision) {
+        AssignmentChange change = decision.change();
+        Assignment before = agent.assignment();
+        members.agents++;
+        boolean isOffered = change.assigned().equals(before.desired());
+        boolean isKnown = change.assigned().equals(before.assigned());
+        if (change.error().isEmpty() && (!isOffered || !isKnown)) {
+            members.touched.put(agent.id(), change);
+        }
+        if (!isOffered) {
+            decision.renderings().forEach(rendering -> keep(rendering.hash(), rendering.body()));
+        }
+        boolean isNewVersion =
+                change.targetVersion().isPresent()
+                        && !change.targetVersion().equals(before.targetVersion());
+        if (isNewVersion) {
+            members.version = change.targetVersion();
+            boolean runsIt = change.targetVersion().get().equals(agent.description().version());
+            members.outdated += runsIt ? 0 : 1;
+        }
+    }
+
+    private void keep(ConfigHash hash, byte[] text) {
+        if (bytes + text.length <= MAX_BYTES && texts.putIfAbsent(hash, text) == null) {
+            bytes += text.length;
+        }
+    }
+
+    /** What was so before is no doing of the revision. */
+    private static Optional<LossKey> lossOf(Decision decision, Assignment before) {
+        String error = decision.change().error();
+        boolean isNews = !error.equals(before.error());
+        return switch (decision.result()) {
+            case UNASSIGNED ->
+                    before.fleet()
+                            .map(fleet ->
+                                    new LossKey(
+                                            LossKind.NO_FLEET,
+                                            Optional.of(fleet),
+                                            "no fleet matches them"));
+            case AMBIGUOUS ->
+                    isNews
+                            ? Optional.of(new LossKey(LossKind.AMBIGUOUS, before.fleet(), error))
+                            : Optional.empty();
+            case RENDER_ERROR ->
+                    isNews
+                            ? Optional.of(new LossKey(LossKind.NOT_RENDERED, before.fleet(), error))
+                            : Optional.empty();
+            case ASSIGNED, BRIDGE_LOCKED -> Optional.empty();
+        };
+    }
+
+    private void count(LossKey found, Agent agent) {
+        LossKey key =
+                losses.size() < MAX_REASONS || losses.containsKey(found)
+                        ? found
+                        : new LossKey(found.kind(), found.fleet(), "for other reasons");
+        LossCount count = losses.computeIfAbsent(key, _ -> new LossCount());
+        count.agents++;
+        if (count.examples.size() < MAX_EXAMPLES) {
+            String host = agent.description().hostName();
+            count.examples.add(host.isEmpty() ? agent.id().toString() : host);
+        }
+    }
+
+    int agents() {
+        return agents;
+    }
+
+    /** How many agents leave their fleets. */
+    FleetLosses.Losses moves() {
+        return moves;
+    }
+
+    Map<String, Members> fleets() {
+        return fleets;
+    }
+
+    Map<ConfigHash, byte[]> texts() {
+        return texts;
+    }
+
+    /** The most agents first. */
+    List<Loss> losses() {
+        List<Loss> all = new ArrayList<>();
+        losses.forEach((key, count) ->
+                all.add(
+                        new Loss(
+                                key.kind(),
+                                key.fleet(),
+                                key.reason(),
+                                count.agents,
+                                count.examples)));
+        all.sort(Comparator.comparingInt(Loss::agents).reversed());
+        return all;
+    }
+}

@@ -1,0 +1,165 @@
+package dev.myriarch.delivery.preview;
+
+import dev.myriarch.delivery.preview.DryRunResults.Members;
+import dev.myriarch.delivery.preview.Preview.FleetChange;
+import dev.myriarch.delivery.preview.Preview.VersionChange;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.assignment.AssignmentDryRun;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.ObjectKind;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.sync.MassRemoval;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Says what a revision would do, with the code that does it once the revision rules: agents are
+ * assigned, rollouts planned and their ends estimated, and nothing is written. Thread-safe.
+ */
+public final class Previewer {
+    private final Supplier<Optional<Snapshot>> active;
+    private final AssignmentDryRun dryRun;
+    private final Rollouts rollouts;
+    private final Supplier<UUID> newId;
+    private final InstantSource clock;
+
+    /**
+     * @param timezone of agents and policies without one
+     */
+    public record Rollouts(
+            RolloutViews views,
+            RolloutStore store,
+            Supplier<RolloutView.Surroundings> surroundings,
+            String timezone) {}
+
+    /**
+     * @param active the snapshot that rules now
+     */
+    public Previewer(
+            Supplier<Optional<Snapshot>> active,
+            AssignmentDryRun dryRun,
+            Rollouts rollouts,
+            Supplier<UUID> newId,
+            InstantSource clock) {
+        this.active = active;
+        this.dryRun = dryRun;
+        this.rollouts = rollouts;
+        this.newId = newId;
+        this.clock = clock;
+    }
+
+    public Preview of(Snapshot candidate) {
+        DryRunResults results = new DryRunResults(candidate);
+        dryRun.run(candidate, results);
+        List<FleetChange> fleets = new ArrayList<>();
+        results.fleets()
+                .forEach((name, members) ->
+                        candidate
+                                .fleet(name)
+                                .flatMap(fleet -> change(candidate, fleet, members))
+                                .ifPresent(fleets::add));
+        return new Preview(
+                MassRemoval.objection(active.get(), candidate, _ -> results.moves())
+                        .map(Issue::message),
+                removed(candidate),
+                results.agents(),
+                results.losses(),
+                fleets,
+                results.texts());
+    }
+
+    private List<String> removed(Snapshot candidate) {
+        Set<String> gone = new TreeSet<>(active.get().map(Previewer::keys).orElse(Set.of()));
+        gone.removeAll(keys(candidate));
+        return List.copyOf(gone);
+    }
+
+    private static Set<String> keys(Snapshot snapshot) {
+        return snapshot.objects().stream()
+                .map(object -> object.meta())
+                .filter(meta -> meta.kind() != ObjectKind.SAMPLE_AGENT)
+                .map(meta -> meta.key())
+                .collect(Collectors.toSet());
+    }
+
+    /** Empty when nothing changes in the fleet. */
+    private Optional<FleetChange> change(Snapshot candidate, Fleet fleet, Members members) {
+        FleetRollout rollout =
+                members.touched().isEmpty()
+                        ? new FleetRollout(List.of(), 0, Optional.empty())
+                        : rollout(candidate, fleet, members);
+        Optional<VersionChange> version =
+                members.version()
+                        .map(to ->
+                                new VersionChange(
+                                        to, members.outdated(), fleet.updates().executor().text()));
+        return rollout.changes().isEmpty() && version.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new FleetChange(
+                                fleet.name(),
+                                members.agents(),
+                                rollout.atOnce(),
+                                rollout.changes(),
+                                rollout.rollout(),
+                                version));
+    }
+
+    private FleetRollout rollout(Snapshot candidate, Fleet fleet, Members members) {
+        PolicySnapshot policy =
+                PolicySnapshot.of(
+                        candidate,
+                        fleet.updates().configPolicy(),
+                        RolloutKind.CONFIG,
+                        rollouts.timezone());
+        FleetView.Goal goal =
+                new FleetView.Goal(
+                        "",
+                        candidate.revision(),
+                        RolloutOrigin.GITOPS,
+                        "gitops",
+                        "",
+                        policy,
+                        new Value.Mapping(Map.of()));
+        RolloutView.Surroundings surroundings = rollouts.surroundings().get();
+        Optional<RolloutView> live =
+                rollouts.store()
+                        .findLive(fleet.name(), RolloutKind.CONFIG)
+                        .map(found -> RolloutView.of(found, List.of(), surroundings));
+        Map<AgentId, ConfigHash> assigned = new HashMap<>();
+        members.touched()
+                .forEach((agent, change) ->
+                        change.assigned().ifPresent(hash -> assigned.put(agent, hash)));
+        return FleetRollout.of(
+                new FleetRollout.Situation(
+                        fleet.name(),
+                        goal,
+                        live,
+                        surroundings,
+                        new RolloutId(newId.get()),
+                        dryRun.stopped(candidate, fleet.name(), assigned)),
+                members.touched(),
+                rollouts.views().candidates(fleet.name(), policy, members.touched().keySet()),
+                clock.instant());
+    }
+}

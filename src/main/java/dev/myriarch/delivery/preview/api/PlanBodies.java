@@ -1,0 +1,129 @@
+package dev.myriarch.delivery.preview.api;
+
+import dev.myriarch.delivery.preview.Preview;
+import dev.myriarch.delivery.preview.Preview.FleetChange;
+import dev.myriarch.delivery.preview.Preview.Loss;
+import dev.myriarch.delivery.preview.Preview.PlannedRollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
+import dev.myriarch.delivery.rollout.api.RolloutBodies;
+import dev.myriarch.delivery.rollout.api.RolloutChanges;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.gitops.api.GitopsBodies;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.gen.GitOpsPlanDto;
+import dev.myriarch.platform.gen.GitOpsPlanFleetDto;
+import dev.myriarch.platform.gen.GitOpsPlanLossDto;
+import dev.myriarch.platform.gen.GitOpsPlanRolloutDto;
+import dev.myriarch.platform.gen.GitOpsPlanVersionDto;
+import dev.myriarch.platform.gen.GitOpsPlanWaveDto;
+import dev.myriarch.platform.gen.RolloutChangeDto;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Turns plans into bodies of the API. Thread-safe.
+ *
+ * @param rendered configurations that agents have now
+ */
+public record PlanBodies(RenderedConfigs rendered, SecretRedactor redactor) {
+    /**
+     * Per fleet. A template that renders differently on every host would give one change per host.
+     */
+    private static final int MOST_CHANGES = 10;
+
+    public PlanBodies {
+        // The caller writes one side of each comparison, and could fill it with guesses.
+        redactor = redactor.withoutKey();
+    }
+
+    /**
+     * @param preview empty for a revision that is not valid
+     */
+    GitOpsPlanDto plan(
+            String revision, Optional<String> base, List<Issue> issues, Optional<Preview> preview) {
+        return new GitOpsPlanDto(
+                revision,
+                base,
+                preview.isPresent(),
+                issues.stream().map(GitopsBodies::issue).toList(),
+                preview.flatMap(Preview::confirmation),
+                preview.map(Preview::removed).orElse(List.of()),
+                preview.map(Preview::agents).orElse(0),
+                preview.stream()
+                        .flatMap(each -> each.fleets().stream())
+                        .mapToInt(FleetChange::changed)
+                        .sum(),
+                preview.map(Preview::losses).orElse(List.of()).stream()
+                        .map(PlanBodies::loss)
+                        .toList(),
+                preview.map(this::fleets).orElse(List.of()));
+    }
+
+    private static GitOpsPlanLossDto loss(Loss loss) {
+        return new GitOpsPlanLossDto(
+                loss.kind().name().toLowerCase(Locale.ROOT),
+                loss.fleet(),
+                loss.reason(),
+                loss.agents(),
+                loss.examples());
+    }
+
+    /** All comparisons together have one bound. */
+    private List<GitOpsPlanFleetDto> fleets(Preview preview) {
+        List<RefChange> shown =
+                preview.fleets().stream()
+                        .flatMap(fleet -> fleet.changes().stream().limit(MOST_CHANGES))
+                        .toList();
+        List<RolloutChangeDto> compared =
+                new RolloutChanges(
+                                hash ->
+                                        Optional.ofNullable(preview.texts().get(hash))
+                                                .or(() -> rendered.find(hash)),
+                                redactor)
+                        .compare(RolloutKind.CONFIG, shown);
+        List<GitOpsPlanFleetDto> bodies = new ArrayList<>();
+        int from = 0;
+        for (FleetChange fleet : preview.fleets()) {
+            int to = from + Math.min(MOST_CHANGES, fleet.changes().size());
+            bodies.add(fleet(fleet, compared.subList(from, to)));
+            from = to;
+        }
+        return bodies;
+    }
+
+    private static GitOpsPlanFleetDto fleet(FleetChange fleet, List<RolloutChangeDto> changes) {
+        return new GitOpsPlanFleetDto(
+                fleet.name(),
+                fleet.agents(),
+                fleet.changed(),
+                fleet.atOnce(),
+                fleet.changes().size(),
+                changes,
+                fleet.rollout().map(PlanBodies::rollout),
+                fleet.version()
+                        .map(version ->
+                                new GitOpsPlanVersionDto(
+                                        version.to(), version.agents(), version.executor())));
+    }
+
+    private static GitOpsPlanRolloutDto rollout(PlannedRollout rollout) {
+        return new GitOpsPlanRolloutDto(
+                rollout.policy(),
+                rollout.waves().stream()
+                        .map(wave ->
+                                new GitOpsPlanWaveDto(
+                                        wave.name(),
+                                        wave.agents(),
+                                        wave.offline(),
+                                        wave.requireApproval()))
+                        .toList(),
+                rollout.estimate().map(RolloutBodies::estimate),
+                rollout.underWay().filter(_ -> rollout.replaces()).map(RolloutId::uuid),
+                rollout.underWay().filter(_ -> !rollout.replaces()).map(RolloutId::uuid));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.myriarch.delivery.preview.api;
+
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.render.Explanation;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.gitops.api.GitopsBodies;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.domain.IssueCode;
+import dev.myriarch.platform.gen.GitOpsIssueDto;
+import dev.myriarch.platform.gen.RenderResponseDto;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Turns renderings that somebody looks at into bodies of the API. */
+public final class RenderingBodies {
+    private final SecretRedactor redactor;
+
+    public RenderingBodies(SecretRedactor redactor) {
+        this.redactor = redactor.withoutKey();
+    }
+
+    RenderResponseDto rendering(String blueprint, Optional<Fleet> fleet, Explanation rendering) {
+        return switch (rendering.result()) {
+            case RenderResult.Failed(List<Finding> findings) -> {
+                if (findings.stream()
+                        .anyMatch(each -> each.code() == IssueCode.TIME_BUDGET_EXCEEDED)) {
+                    throw new MyriarchException(
+                            ErrorCode.VALIDATION_FAILED,
+                            "rendering timed out; simplify the templates");
+                }
+                yield new RenderResponseDto(
+                        blueprint,
+                        fleet.map(Fleet::name),
+                        List.of(),
+                        Value.emptyMapping(),
+                        Map.of(),
+                        Optional.empty(),
+                        "",
+                        issues(findings));
+            }
+            case RenderResult.Rendered rendered ->
+                    new RenderResponseDto(
+                            blueprint,
+                            fleet.map(Fleet::name),
+                            rendered.layers(),
+                            redactor.redactTree(rendering.parameters())
+                                            instanceof Value.Mapping parameters
+                                    ? parameters
+                                    : Value.emptyMapping(),
+                            rendered.sourceTexts(),
+                            Optional.of(rendered.hash().hex()),
+                            redactor.redactConfig(
+                                    new String(rendered.body(), StandardCharsets.UTF_8)),
+                            issues(rendered.warnings()));
+        };
+    }
+
+    private static List<GitOpsIssueDto> issues(List<Finding> findings) {
+        return findings.stream().map(Issue::of).map(GitopsBodies::issue).toList();
+    }
+}

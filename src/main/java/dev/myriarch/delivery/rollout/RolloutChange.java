@@ -1,0 +1,89 @@
+package dev.myriarch.delivery.rollout;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One write of a decision. Each write names the state that it expects, so that when two replicas
+ * decide on the same state only one takes effect.
+ */
+public sealed interface RolloutChange {
+    /**
+     * Another status. The first {@link RolloutStatus#RUNNING} sets the start, a status that is not
+     * live the end.
+     */
+    record SetStatus(RolloutStatus expected, RolloutStatus next, String reason)
+            implements RolloutChange {}
+
+    /** Where a rollout is that keeps its status. */
+    record SetProgress(
+            RolloutStatus expected,
+            int currentWave,
+            Optional<Instant> wakeAt,
+            Value.Mapping annotations)
+            implements RolloutChange {}
+
+    /**
+     * Another status of a wave. The first {@link WaveStatus#RUNNING} sets the start, a final status
+     * the end.
+     */
+    record SetWaveStatus(int wave, WaveStatus expected, WaveStatus next) implements RolloutChange {}
+
+    /** Lets a wave begin that waits for its approval. */
+    record ApproveWave(int wave, String by) implements RolloutChange {}
+
+    /**
+     * Stores the baseline for the checks of a wave: its hosts, the hosts to compare them with, and
+     * the errors that its agents already report. Written before the first agent changes.
+     */
+    record NoteBefore(int wave) implements RolloutChange {}
+
+    /** How far the checks of a wave are. */
+    record SetChecks(int wave, List<CheckState> checks) implements RolloutChange {
+        public SetChecks {
+            checks = List.copyOf(checks);
+        }
+    }
+
+    /** An operator took note of the failures of a wave. */
+    record AcknowledgeFailures(int wave, int expected, int failures) implements RolloutChange {}
+
+    /** A target, guarded by the {@link RolloutTarget#updatedAt} that was read. */
+    record UpdateTarget(RolloutTarget target) implements RolloutChange {}
+
+    /**
+     * Ends every target that has one of these statuses now, whichever the decision has seen. Their
+     * progress stays as it was.
+     *
+     * @param reason text of a {@link TargetReason}
+     */
+    record EndTargets(Set<TargetStatus> statuses, TargetStatus next, String reason)
+            implements RolloutChange {
+        public EndTargets {
+            statuses = Set.copyOf(statuses);
+        }
+    }
+
+    /**
+     * Changes each of these targets as {@code Retry.again} says. Each must still be one that gets
+     * another attempt.
+     */
+    record RetryTargets(List<AgentId> agents, Instant at) implements RolloutChange {
+        public RetryTargets {
+            agents = List.copyOf(agents);
+        }
+    }
+
+    /** Agents that came later; none of them is a target yet. */
+    record AddTargets(List<RolloutTarget> targets) implements RolloutChange {
+        public AddTargets {
+            targets = List.copyOf(targets);
+        }
+    }
+
+    record AddEvent(RolloutEvent event) implements RolloutChange {}
+}

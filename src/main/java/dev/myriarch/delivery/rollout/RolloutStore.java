@@ -1,0 +1,145 @@
+package dev.myriarch.delivery.rollout;
+
+import dev.myriarch.platform.domain.AgentId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The stored rollouts. Thread-safe. */
+public interface RolloutStore {
+    /**
+     * Stores a new rollout with its waves and targets.
+     *
+     * @return false when the fleet has a live rollout of this kind; nothing is stored then
+     */
+    boolean create(Rollout rollout, List<RolloutTarget> targets);
+
+    Optional<Rollout> find(RolloutId id);
+
+    /** The live rollout of a fleet and kind. */
+    Optional<Rollout> findLive(String fleet, RolloutKind kind);
+
+    /** The live rollout of this kind of every fleet that has one. */
+    Map<String, RolloutId> liveByFleet(RolloutKind kind);
+
+    /** Every live rollout, the oldest first. */
+    List<Rollout> live();
+
+    RolloutPage list(RolloutQuery query);
+
+    /** Reads nothing of a rollout that cannot have any. */
+    RolloutFailures failures(Rollout rollout);
+
+    /** What changes for how many agents, the most common first. */
+    RefChangePage changes(RolloutId id, int limit, int offset);
+
+    /**
+     * @param agents how many targets go from one to the other
+     * @param example one of them
+     */
+    record RefChange(RolloutTarget.Refs refs, int agents, AgentId example) {}
+
+    /** One page of changes and how many there are in all. */
+    record RefChangePage(List<RefChange> items, long total) {
+        public RefChangePage {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** All targets by wave, host name and agent. */
+    List<RolloutTarget> targets(RolloutId id);
+
+    /** The same without their progress, which for a large fleet would not fit in memory. */
+    List<RolloutTarget> outcomes(RolloutId id);
+
+    TargetPage targets(RolloutId id, TargetQuery query);
+
+    /** The agents of all targets that match, in the order of the query, regardless of its page. */
+    List<AgentId> matching(RolloutId id, TargetQuery query);
+
+    /** The targets of these agents, in no particular order. */
+    List<RolloutTarget> targetsOf(RolloutId id, Collection<AgentId> agents);
+
+    /**
+     * The newest target of each of these agents in a rollout of this fleet and kind; none where it
+     * has none. Other fleets that an agent was in meanwhile do not count. Their progress is left
+     * out.
+     */
+    Map<AgentId, LatestTarget> latestTargets(
+            String fleet, RolloutKind kind, Collection<AgentId> agents);
+
+    /**
+     * The newest events first.
+     *
+     * @param before only events with a smaller number; {@link Long#MAX_VALUE} for all
+     */
+    List<NumberedEvent> events(RolloutId id, long before, int limit);
+
+    /** Numbers grow with time. */
+    record NumberedEvent(long number, RolloutEvent event) {}
+
+    /** A target and the rollout that it belongs to. */
+    record LatestTarget(RolloutId rollout, RolloutStatus status, RolloutTarget target) {}
+
+    /** One page of rollouts and how many match in all. */
+    record RolloutPage(List<Rollout> items, long total) {
+        public RolloutPage {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** One page of targets and how many match in all. */
+    record TargetPage(List<RolloutTarget> items, long total) {
+        public TargetPage {
+            items = List.copyOf(items);
+        }
+    }
+
+    /**
+     * The newest first; an empty list is no filter.
+     *
+     * @param after only what follows this one in the list; it does not change the total
+     * @param limit 1 to 500
+     * @param offset how many come before the page
+     */
+    record RolloutQuery(
+            List<String> fleets,
+            List<RolloutKind> kinds,
+            List<RolloutStatus> statuses,
+            Optional<UUID> after,
+            int limit,
+            int offset) {
+        public RolloutQuery {
+            fleets = List.copyOf(fleets);
+            kinds = List.copyOf(kinds);
+            statuses = List.copyOf(statuses);
+            Pages.check(limit, offset);
+        }
+    }
+
+    /** The order of targets; both end with the host name and the agent. */
+    enum TargetSort {
+        WAVE,
+        /** Targets that change now first, finished ones last. */
+        ACTIVITY
+    }
+
+    /**
+     * @param limit 1 to 500
+     * @param offset how many come before the page
+     */
+    record TargetQuery(
+            Optional<AgentId> agent,
+            Optional<Integer> wave,
+            List<TargetStatus> statuses,
+            TargetSort sort,
+            int limit,
+            int offset) {
+        public TargetQuery {
+            statuses = List.copyOf(statuses);
+            Pages.check(limit, offset);
+        }
+    }
+}

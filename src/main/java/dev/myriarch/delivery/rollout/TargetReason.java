@@ -1,0 +1,46 @@
+package dev.myriarch.delivery.rollout;
+
+import java.util.Locale;
+
+/** Why a target has its status: {@link RolloutTarget.State#reason}. */
+public enum TargetReason {
+    /** It was not connected for too long, or not any more while it had to stay healthy. */
+    OFFLINE,
+    /** It did not get there in time. */
+    APPLY_TIMEOUT,
+    /** The agent refused the configuration. */
+    CONFIG_FAILED,
+    /** The updater could not install the version. */
+    INSTALL_FAILED,
+    /** The collector was unhealthy afterwards. */
+    UNHEALTHY,
+    /** It was unhealthy already when it was offered the change, and that did not help it. */
+    UNHEALTHY_BEFORE,
+    /** The collector kept dying and being started again. */
+    CRASH_LOOP,
+    /** The agent runs something else than it was offered. */
+    RUNNING_DIFFERS,
+    /** The executor could not start the update. */
+    EXECUTOR,
+    /** The host has no updater that is connected. */
+    UPDATER,
+    /** The agent was deleted. */
+    AGENT_DELETED,
+    /** The agent belongs to another fleet. */
+    FLEET_CHANGED,
+    /** The fleet does not configure it any more, as a Bridge that it may not manage. */
+    NOT_CONFIGURED,
+    /** An operator ended the rollout. */
+    ABORTED,
+    /** Another rollout took its place. */
+    SUPERSEDED,
+    /** The rollout was taken back before the target began. */
+    ROLLBACK,
+    /** There is nothing that the agent could go back to. */
+    NOTHING_BEFORE;
+
+    /** Text in the database and the API: lower case. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

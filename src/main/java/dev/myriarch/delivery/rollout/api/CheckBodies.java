@@ -1,0 +1,83 @@
+package dev.myriarch.delivery.rollout.api;
+
+import static dev.myriarch.delivery.rollout.api.RolloutBodies.present;
+
+import dev.myriarch.delivery.rollout.CheckSample;
+import dev.myriarch.delivery.rollout.CheckState;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.decision.CheckTexts;
+import dev.myriarch.fleet.gitops.model.CheckCondition;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
+import dev.myriarch.platform.gen.CheckSampleDto;
+import dev.myriarch.platform.gen.WaveCheckDto;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The checks of waves as the API shows them. */
+final class CheckBodies {
+    private CheckBodies() {}
+
+    /**
+     * Empty for a wave without checks.
+     *
+     * @param now for the time that is left; empty: nothing in the answer depends on when it is made
+     */
+    static Optional<List<WaveCheckDto>> of(
+            Rollout rollout, Rollout.Wave wave, List<WaveCheck> declared, Optional<Instant> now) {
+        boolean isLive = rollout.state().status().isLive();
+        return declared.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        declared.stream().map(check -> check(check, wave, isLive, now)).toList());
+    }
+
+    private static WaveCheckDto check(
+            WaveCheck check, Rollout.Wave wave, boolean isLive, Optional<Instant> now) {
+        Optional<CheckState> state =
+                wave.checks().stream().filter(each -> each.name().equals(check.name())).findFirst();
+        Optional<CheckState> open =
+                state.filter(each -> isLive && each.standing() == CheckState.Standing.CHECKING);
+        Optional<Question.Metrics> metrics =
+                check.question() instanceof Question.Metrics asked
+                        ? Optional.of(asked)
+                        : Optional.empty();
+        Optional<CheckCondition> condition = metrics.map(Question.Metrics::passWhen);
+        return new WaveCheckDto(
+                check.name(),
+                metrics.isPresent() ? "prometheus" : "pipeline",
+                state.filter(each -> isLive || each.standing() != CheckState.Standing.CHECKING)
+                        .map(each -> each.standing().text())
+                        .orElse("pending"),
+                CheckTexts.condition(check),
+                condition.map(each -> each.subject().text()),
+                condition.map(each -> each.comparison().text()),
+                condition.map(each -> each.threshold().doubleValue()),
+                state.flatMap(each -> present(each.query()))
+                        .or(() -> metrics.map(each -> shown(each.query().text()))),
+                state.map(CheckState::passes).orElse(0),
+                check.passes(),
+                state.flatMap(CheckState::before),
+                open.map(CheckState::nextAt),
+                open.map(each -> each.timeoutAt(check)),
+                state.map(each -> CheckTexts.progress(check, each, open.flatMap(_ -> now)))
+                        .orElse("starts when the wave's agents are ready"),
+                state.map(CheckState::samples).orElse(List.of()).stream()
+                        .map(CheckBodies::sample)
+                        .toList());
+    }
+
+    private static String shown(String query) {
+        return query.length() <= 500 ? query : query.substring(0, 499) + "…";
+    }
+
+    private static CheckSampleDto sample(CheckSample sample) {
+        return new CheckSampleDto(
+                sample.at(),
+                sample.value(),
+                sample.ratio(),
+                sample.outcome().text(),
+                present(sample.text()));
+    }
+}

@@ -1,0 +1,129 @@
+package dev.myriarch.delivery.rollout.api;
+
+import static dev.myriarch.delivery.rollout.api.RolloutBodies.present;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
+import dev.myriarch.platform.gen.EvidenceArtifactDto;
+import dev.myriarch.platform.gen.EvidenceChangeDto;
+import dev.myriarch.platform.gen.EvidenceDecisionDto;
+import dev.myriarch.platform.gen.EvidenceHostDto;
+import dev.myriarch.platform.gen.EvidenceWaveDto;
+import dev.myriarch.platform.gen.RolloutEvidenceDto;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What a rollout did, as its evidence says it. The same rollout gives the same text, so nothing in
+ * here depends on who asks, or when.
+ *
+ * @param decisions of people, the oldest first
+ * @param names of people by reference
+ * @param layers what a configuration was made of, by its hash
+ */
+record EvidenceBodies(
+        Rollout rollout,
+        List<RolloutTarget> targets,
+        List<RolloutEvent> decisions,
+        List<EvidenceArtifactDto> artifacts,
+        Map<String, String> names,
+        Function<String, List<String>> layers) {
+    RolloutEvidenceDto evidence() {
+        Rollout.Change change = rollout.change();
+        Rollout.Request request = rollout.request();
+        Rollout.State state = rollout.state();
+        Map<RolloutTarget.Refs, Integer> agents = new LinkedHashMap<>();
+        targets.forEach(target -> agents.merge(target.refs(), 1, Integer::sum));
+        List<RolloutTarget.Refs> changes = new ArrayList<>(agents.keySet());
+        return new RolloutEvidenceDto(
+                rollout.id().uuid(),
+                change.kind().text(),
+                change.fleet(),
+                present(change.from()),
+                change.to(),
+                RolloutBodies.commit(rollout),
+                state.status().text(),
+                present(state.reason()),
+                request.createdBy(),
+                name(request.createdBy()),
+                request.origin().text(),
+                present(request.reason()),
+                request.createdAt(),
+                state.startedAt(),
+                state.finishedAt(),
+                rollout.policy(),
+                waves(),
+                changes.stream()
+                        .map(refs ->
+                                new EvidenceChangeDto(
+                                        present(refs.from()),
+                                        refs.to(),
+                                        agents.getOrDefault(refs, 0),
+                                        layers.apply(refs.to())))
+                        .toList(),
+                artifacts,
+                decisions.stream().map(this::decision).toList(),
+                hosts(changes));
+    }
+
+    private List<EvidenceHostDto> hosts(List<RolloutTarget.Refs> changes) {
+        Map<RolloutTarget.Refs, Integer> places = new LinkedHashMap<>();
+        changes.forEach(refs -> places.put(refs, places.size()));
+        return targets.stream()
+                .map(target -> host(target, places.getOrDefault(target.refs(), 0)))
+                .toList();
+    }
+
+    private static EvidenceHostDto host(RolloutTarget target, int change) {
+        RolloutTarget.State state = target.state();
+        return new EvidenceHostDto(
+                target.agent().uuid(),
+                present(target.hostName()),
+                target.wave(),
+                change,
+                state.status().text(),
+                present(state.reason()),
+                state.attempt(),
+                state.startedAt(),
+                state.verifiedAt(),
+                state.finishedAt());
+    }
+
+    private List<EvidenceWaveDto> waves() {
+        PolicySnapshot policy = PolicyJson.read(rollout.policy());
+        List<EvidenceWaveDto> waves = new ArrayList<>();
+        for (int index = 0; index < rollout.waves().size(); index++) {
+            waves.add(wave(rollout.waves().get(index), policy.waves().get(index).checks()));
+        }
+        return waves;
+    }
+
+    private EvidenceWaveDto wave(Rollout.Wave wave, List<WaveCheck> checks) {
+        Optional<String> by = wave.approval().map(Rollout.Approval::by);
+        return new EvidenceWaveDto(
+                wave.name(),
+                wave.status().text(),
+                wave.requireApproval(),
+                by,
+                by.flatMap(this::name),
+                wave.approval().map(Rollout.Approval::at),
+                CheckBodies.of(rollout, wave, checks, Optional.empty()));
+    }
+
+    private EvidenceDecisionDto decision(RolloutEvent event) {
+        return new EvidenceDecisionDto(
+                event.at(), event.type(), event.actor(), name(event.actor()), event.text());
+    }
+
+    private Optional<String> name(String reference) {
+        return Optional.ofNullable(names.get(reference));
+    }
+}

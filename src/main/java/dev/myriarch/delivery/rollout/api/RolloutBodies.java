@@ -1,0 +1,225 @@
+package dev.myriarch.delivery.rollout.api;
+
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFailures;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.TargetCounts;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.decision.Estimate;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.engine.ActionRules;
+import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
+import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.delivery.rollout.policy.SelectorJson;
+import dev.myriarch.delivery.rollout.policy.Threshold;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy;
+import dev.myriarch.platform.gen.RolloutActionDto;
+import dev.myriarch.platform.gen.RolloutCommitDto;
+import dev.myriarch.platform.gen.RolloutCountsDto;
+import dev.myriarch.platform.gen.RolloutDto;
+import dev.myriarch.platform.gen.RolloutEstimateDto;
+import dev.myriarch.platform.gen.RolloutFailuresDto;
+import dev.myriarch.platform.gen.RolloutSummaryDto;
+import dev.myriarch.platform.gen.RolloutThresholdDto;
+import dev.myriarch.platform.gen.RolloutWaveDto;
+import dev.myriarch.platform.gen.WaitingDto;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Rollouts and their waves as the API shows them. */
+public final class RolloutBodies {
+    /** Every action of an operator needs it. */
+    private static final String PERMISSION = "rollouts:operate";
+
+    private RolloutBodies() {}
+
+    static RolloutSummaryDto summary(
+            RolloutView view, RolloutWaiting waiting, RolloutFailures failures) {
+        Rollout rollout = view.rollout();
+        Rollout.Change change = rollout.change();
+        Rollout.Request request = rollout.request();
+        Rollout.State state = rollout.state();
+        return new RolloutSummaryDto(
+                rollout.id().uuid(),
+                change.kind().text(),
+                change.fleet(),
+                view.policy().source().name(),
+                state.status().text(),
+                present(state.reason()),
+                failures(failures),
+                present(change.from()),
+                change.to(),
+                commit(rollout),
+                state.currentWave(),
+                rollout.waves().size(),
+                counts(rollout.counts()),
+                request.createdBy(),
+                request.origin().text(),
+                present(request.reason()),
+                request.createdAt(),
+                state.startedAt(),
+                state.updatedAt(),
+                state.finishedAt(),
+                waiting.rollout().map(RolloutBodies::waiting));
+    }
+
+    /**
+     * @param names of principals by their references
+     */
+    static RolloutDto rollout(
+            RolloutView view,
+            RolloutWaiting waiting,
+            RolloutFailures failures,
+            Optional<Estimate> estimate,
+            Person person,
+            Map<String, String> names,
+            Instant now) {
+        Rollout rollout = view.rollout();
+        Rollout.Change change = rollout.change();
+        Rollout.Request request = rollout.request();
+        Rollout.State state = rollout.state();
+        return new RolloutDto(
+                rollout.id().uuid(),
+                change.kind().text(),
+                change.fleet(),
+                view.policy().source().name(),
+                PolicyJson.write(view.policy()),
+                state.status().text(),
+                present(state.reason()),
+                failures(failures),
+                present(change.from()),
+                change.to(),
+                commit(rollout),
+                change.kind() == RolloutKind.VERSION
+                        ? present(VersionNotes.of(rollout).executor())
+                        : Optional.empty(),
+                state.currentWave(),
+                waves(view, waiting, names, now),
+                counts(rollout.counts()),
+                request.createdBy(),
+                Optional.ofNullable(names.get(request.createdBy())),
+                request.origin().text(),
+                present(request.reason()),
+                request.createdAt(),
+                state.startedAt(),
+                state.updatedAt(),
+                state.finishedAt(),
+                commit(rollout).map(RolloutCommitDto::new),
+                waiting.rollout().map(RolloutBodies::waiting),
+                estimate.map(RolloutBodies::estimate),
+                ActionRules.actions(view, person).stream().map(RolloutBodies::action).toList());
+    }
+
+    public static RolloutEstimateDto estimate(Estimate estimate) {
+        return new RolloutEstimateDto(
+                estimate.earliestEnd(), estimate.latestEnd(), estimate.because());
+    }
+
+    /** The revision that asked for it. */
+    static Optional<String> commit(Rollout rollout) {
+        return switch (rollout.change().kind()) {
+            case CONFIG -> Optional.of(rollout.change().to());
+            case VERSION -> present(VersionNotes.of(rollout).commit());
+        };
+    }
+
+    /** References of all people that the rollout names. */
+    static Set<String> references(Rollout rollout) {
+        Set<String> references = new HashSet<>();
+        references.add(rollout.request().createdBy());
+        rollout.waves().stream()
+                .flatMap(wave -> wave.approval().stream())
+                .forEach(approval -> references.add(approval.by()));
+        return references;
+    }
+
+    private static List<RolloutWaveDto> waves(
+            RolloutView view, RolloutWaiting waiting, Map<String, String> names, Instant now) {
+        List<RolloutWaveDto> waves = new ArrayList<>();
+        for (int index = 0; index < view.rollout().waves().size(); index++) {
+            waves.add(wave(view, index, waiting.waves().get(index), names, now));
+        }
+        return waves;
+    }
+
+    private static RolloutWaveDto wave(
+            RolloutView view,
+            int index,
+            Optional<Waiting> waiting,
+            Map<String, String> names,
+            Instant now) {
+        Rollout.Wave wave = view.rollout().waves().get(index);
+        RolloutPolicy.Wave declared = view.policy().waves().get(index);
+        return new RolloutWaveDto(
+                index,
+                wave.name(),
+                declared.selector().map(SelectorJson::write),
+                declared.percent(),
+                declared.count(),
+                wave.requireApproval(),
+                wave.status().text(),
+                wave.approval().map(Rollout.Approval::by),
+                wave.approval().map(Rollout.Approval::by).map(names::get),
+                wave.approval().map(Rollout.Approval::at),
+                wave.startedAt(),
+                wave.finishedAt(),
+                counts(wave.counts()),
+                new RolloutThresholdDto(
+                        wave.newFailures(),
+                        Threshold.allowed(
+                                view.policy().failureThreshold(), wave.counts().eligible())),
+                waiting.map(RolloutBodies::waiting),
+                CheckBodies.of(view.rollout(), wave, declared.checks(), Optional.of(now)));
+    }
+
+    private static RolloutCountsDto counts(TargetCounts counts) {
+        return new RolloutCountsDto(
+                counts.total(),
+                counts.of(TargetStatus.PENDING),
+                counts.of(TargetStatus.WAITING_WINDOW),
+                counts.inProgress(),
+                counts.of(TargetStatus.VERIFYING),
+                counts.of(TargetStatus.SUCCEEDED),
+                counts.of(TargetStatus.FAILED),
+                counts.of(TargetStatus.SKIPPED),
+                Optional.of(counts.unhealthyBefore()).filter(agents -> agents > 0),
+                counts.of(TargetStatus.CANCELLED),
+                counts.of(TargetStatus.ROLLED_BACK));
+    }
+
+    private static Optional<RolloutFailuresDto> failures(RolloutFailures failures) {
+        return failures.mostCommonError()
+                .map(error -> new RolloutFailuresDto(failures.agents(), error));
+    }
+
+    static WaitingDto waiting(Waiting waiting) {
+        return new WaitingDto(
+                waiting.code().text(),
+                waiting.text(),
+                waiting.since(),
+                waiting.until(),
+                waiting.next());
+    }
+
+    private static RolloutActionDto action(ActionRules.Allowed allowed) {
+        return new RolloutActionDto(
+                allowed.action().text(),
+                allowed.isAllowed(),
+                allowed.refusal(),
+                allowed.needsReason(),
+                PERMISSION);
+    }
+
+    /** A text that is empty when there is nothing to say. */
+    static Optional<String> present(String text) {
+        return Optional.of(text).filter(each -> !each.isEmpty());
+    }
+}

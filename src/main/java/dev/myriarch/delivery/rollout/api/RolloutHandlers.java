@@ -1,0 +1,343 @@
+package dev.myriarch.delivery.rollout.api;
+
+import dev.myriarch.delivery.rollout.ActionPrecondition;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFailures;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.RolloutStore.NumberedEvent;
+import dev.myriarch.delivery.rollout.RolloutStore.RefChangePage;
+import dev.myriarch.delivery.rollout.RolloutStore.RolloutPage;
+import dev.myriarch.delivery.rollout.RolloutStore.TargetPage;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.controller.EstimateCache;
+import dev.myriarch.delivery.rollout.decision.EngineEvent.Requested;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.Feed;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.lib.http.rest.ApiRequest;
+import dev.myriarch.lib.http.rest.ApiResponse;
+import dev.myriarch.lib.http.rest.ListFile;
+import dev.myriarch.lib.http.rest.ListFormat;
+import dev.myriarch.platform.auth.Caller;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.domain.Principal;
+import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.Query;
+import dev.myriarch.platform.gen.RolloutActionRequestDto;
+import dev.myriarch.platform.gen.RolloutApprovalDto;
+import dev.myriarch.platform.gen.RolloutChangePageDto;
+import dev.myriarch.platform.gen.RolloutEventPageDto;
+import dev.myriarch.platform.gen.RolloutPageDto;
+import dev.myriarch.platform.gen.RolloutSummaryDto;
+import dev.myriarch.platform.gen.RolloutTargetDto;
+import dev.myriarch.platform.gen.RolloutTargetPageDto;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Rollouts as the API shows them, and what operators do with them. Thread-safe. */
+public final class RolloutHandlers {
+    private final RolloutStore rollouts;
+    private final RolloutViews views;
+    private final EstimateCache estimates;
+    private final Supplier<RolloutView.Surroundings> surroundings;
+    private final InstantSource clock;
+    private final RolloutChanges changes;
+    private final Actor actor;
+    private final Function<Set<String>, Map<String, String>> names;
+
+    /**
+     * Does what operators ask for, as {@link
+     * dev.myriarch.delivery.rollout.controller.RolloutRunner#act} says.
+     */
+    @FunctionalInterface
+    public interface Actor {
+        Rollout act(RolloutId id, Requested request, ActionPrecondition precondition);
+    }
+
+    /**
+     * @param names of people by reference, without those who are gone
+     */
+    public RolloutHandlers(
+            RolloutStore rollouts,
+            RolloutViews views,
+            Supplier<RolloutView.Surroundings> surroundings,
+            InstantSource clock,
+            RolloutChanges changes,
+            Actor actor,
+            Function<Set<String>, Map<String, String>> names) {
+        this.rollouts = rollouts;
+        this.views = views;
+        this.estimates = new EstimateCache(views, rollouts);
+        this.surroundings = surroundings;
+        this.clock = clock;
+        this.changes = changes;
+        this.actor = actor;
+        this.names = names;
+    }
+
+    public Map<Operation, ApiHandler> handlers() {
+        return Map.ofEntries(
+                Map.entry(Operation.LIST_ROLLOUTS, this::list),
+                Map.entry(
+                        Operation.GET_ROLLOUT,
+                        request -> rollout(seen(request).id(), person(request))),
+                Map.entry(Operation.LIST_ROLLOUT_TARGETS, this::targets),
+                Map.entry(Operation.LIST_ROLLOUT_TIMELINE, this::timeline),
+                Map.entry(Operation.LIST_ROLLOUT_CHANGES, this::changes),
+                Map.entry(Operation.APPROVE_ROLLOUT_WAVE, this::approve),
+                Map.entry(Operation.PAUSE_ROLLOUT, action(OperatorAction.PAUSE)),
+                Map.entry(Operation.RESUME_ROLLOUT, action(OperatorAction.RESUME)),
+                Map.entry(Operation.ABORT_ROLLOUT, action(OperatorAction.ABORT)),
+                Map.entry(Operation.ROLLBACK_ROLLOUT, action(OperatorAction.ROLLBACK)),
+                Map.entry(
+                        Operation.RETRY_FAILED_ROLLOUT_TARGETS,
+                        action(OperatorAction.RETRY_FAILED)),
+                Map.entry(
+                        Operation.OVERRIDE_ROLLOUT_FREEZE, action(OperatorAction.OVERRIDE_FREEZE)));
+    }
+
+    private ApiResponse list(ApiRequest request) {
+        Query query = request.required(Query.class);
+        RolloutPage page =
+                RolloutQueries.rollouts(query, request.required(Principal.class).fleets())
+                        .map(rollouts::list)
+                        .orElseGet(() -> new RolloutPage(List.of(), 0));
+        RolloutView.Surroundings around = surroundings.get();
+        return ApiResponse.json(
+                new RolloutPageDto(
+                                page.items().stream().map(each -> summary(each, around)).toList(),
+                                page.total(),
+                                query.integer("limit"),
+                                query.integer("offset"))
+                        .toValue());
+    }
+
+    /** A rollout as lists show it. */
+    public RolloutSummaryDto summary(Rollout rollout) {
+        return summary(rollout, surroundings.get());
+    }
+
+    private RolloutSummaryDto summary(Rollout rollout, RolloutView.Surroundings around) {
+        RolloutView view = views.listed(rollout, around);
+        // A list may hold hundreds of rollouts; only those that wait for an operator are searched.
+        RolloutStatus status = rollout.state().status();
+        boolean isStopped = status == RolloutStatus.PAUSED || status == RolloutStatus.FAILED;
+        return RolloutBodies.summary(
+                view,
+                RolloutWaiting.of(view, clock.instant()),
+                isStopped ? rollouts.failures(rollout) : RolloutFailures.NONE);
+    }
+
+    /** Every rollout that is under way, the oldest first. */
+    public List<RolloutSummaryDto> live() {
+        RolloutView.Surroundings around = surroundings.get();
+        return rollouts.live().stream().map(rollout -> summary(rollout, around)).toList();
+    }
+
+    private ApiHandler action(OperatorAction action) {
+        return request -> {
+            // The body is optional.
+            RolloutActionRequestDto body =
+                    RolloutActionRequestDto.read(
+                            request.body().length == 0 ? Value.emptyMapping() : request.json());
+            ActionPrecondition precondition =
+                    new ActionPrecondition(
+                            body.expectedStatus().map(RolloutStatus::of), Optional.empty());
+            return act(request, action, body.reason(), precondition);
+        };
+    }
+
+    private ApiResponse approve(ApiRequest request) throws IOException {
+        RolloutApprovalDto body = RolloutApprovalDto.read(request.json());
+        ActionPrecondition precondition =
+                new ActionPrecondition(
+                        body.expectedStatus().map(RolloutStatus::of), Optional.of(body.wave()));
+        return act(request, OperatorAction.APPROVE, body.reason(), precondition);
+    }
+
+    private ApiResponse act(
+            ApiRequest request,
+            OperatorAction action,
+            Optional<String> reason,
+            ActionPrecondition precondition) {
+        requireChange(request);
+        Person person = person(request);
+        Requested requested = new Requested(action, person, reason.orElse("").strip());
+        return rollout(actor.act(id(request), requested, precondition).id(), person);
+    }
+
+    private static Person person(ApiRequest request) {
+        Caller caller = request.required(Caller.class);
+        return new Person(
+                caller.principal().reference(),
+                caller.session().flatMap(session -> session.user().email()));
+    }
+
+    private ApiResponse rollout(RolloutId id, Person person) {
+        RolloutView view = views.shown(id, surroundings.get()).orElseThrow(() -> unknown(id));
+        Instant now = clock.instant();
+        return ApiResponse.json(
+                RolloutBodies.rollout(
+                                view,
+                                RolloutWaiting.of(view, now),
+                                rollouts.failures(view.rollout()),
+                                estimates.of(view, now),
+                                person,
+                                names.apply(RolloutBodies.references(view.rollout())),
+                                now)
+                        .toValue());
+    }
+
+    private ApiResponse targets(ApiRequest request) {
+        RolloutId id = seen(request).id();
+        Query query = request.required(Query.class);
+        ListFormat format = ListFormat.of(query.text("format"), request.header("Accept"));
+        if (format != ListFormat.JSON) {
+            List<AgentId> agents = rollouts.matching(id, RolloutQueries.targets(query));
+            return ListFile.of(
+                    format,
+                    "rollout-%s-agents-%s".formatted(id, agents.size()),
+                    TargetBodies.COLUMNS,
+                    ListFile.byKeys(
+                            agents,
+                            request.attribute(Caller.class)
+                                    .map(Caller::stillValid)
+                                    .orElse(() -> true),
+                            piece -> rows(id, piece)));
+        }
+        TargetPage page = rollouts.targets(id, RolloutQueries.targets(query));
+        return ApiResponse.json(
+                new RolloutTargetPageDto(
+                                bodies(id, page.items()),
+                                page.total(),
+                                query.integer("limit"),
+                                query.integer("offset"))
+                        .toValue());
+    }
+
+    private Map<AgentId, Value.Mapping> rows(RolloutId id, List<AgentId> agents) {
+        return bodies(id, rollouts.targetsOf(id, agents)).stream()
+                .collect(
+                        Collectors.toMap(
+                                row -> new AgentId(row.agentId()), RolloutTargetDto::toValue));
+    }
+
+    private List<RolloutTargetDto> bodies(RolloutId id, List<RolloutTarget> targets) {
+        List<AgentId> agents = targets.stream().map(RolloutTarget::agent).toList();
+        RolloutView view =
+                views.view(id, agents, surroundings.get()).orElseThrow(() -> unknown(id));
+        Map<AgentId, Waiting> waiting = RolloutWaiting.of(view, clock.instant()).targets();
+        return targets.stream()
+                .map(each ->
+                        TargetBodies.target(
+                                id, each, Optional.ofNullable(waiting.get(each.agent()))))
+                .toList();
+    }
+
+    /** An agent in the rollouts of a fleet that are under way. */
+    public List<RolloutTargetDto> liveTargets(String fleet, AgentId agent) {
+        return Arrays.stream(RolloutKind.values())
+                .flatMap(kind -> rollouts.findLive(fleet, kind).stream())
+                .flatMap(rollout ->
+                        bodies(
+                                rollout.id(),
+                                rollouts.targets(rollout.id(), RolloutQueries.of(agent)).items())
+                                .stream())
+                .toList();
+    }
+
+    private ApiResponse timeline(ApiRequest request) {
+        RolloutId id = seen(request).id();
+        Query query = request.required(Query.class);
+        int limit = query.integer("limit");
+        long before =
+                query.text("before")
+                        .map(Long::parseLong)
+                        .filter(event -> event > 0)
+                        .orElse(Long.MAX_VALUE);
+        Feed<NumberedEvent> events =
+                Feed.of(rollouts.events(id, before, limit + 1), limit, NumberedEvent::number);
+        Map<String, String> names =
+                this.names.apply(
+                        events.items().stream()
+                                .map(each -> each.event().actor())
+                                .collect(Collectors.toSet()));
+        return ApiResponse.json(
+                new RolloutEventPageDto(
+                                events.items().stream()
+                                        .map(each -> TargetBodies.event(each, names))
+                                        .toList(),
+                                events.nextBefore())
+                        .toValue());
+    }
+
+    private ApiResponse changes(ApiRequest request) {
+        Rollout rollout = seen(request);
+        RolloutId id = rollout.id();
+        int limit = request.required(Query.class).integer("limit");
+        int offset = request.required(Query.class).integer("offset");
+        RolloutKind kind = rollout.change().kind();
+        RefChangePage page = rollouts.changes(id, limit, offset);
+        return ApiResponse.json(
+                new RolloutChangePageDto(
+                                changes.compare(kind, page.items()), page.total(), limit, offset)
+                        .toValue());
+    }
+
+    private Rollout seen(ApiRequest request) {
+        return seen(rollouts, request);
+    }
+
+    /** The rollout of the path; others cannot tell one that they must not see from none. */
+    static Rollout seen(RolloutStore rollouts, ApiRequest request) {
+        FleetScope fleets = request.required(Principal.class).fleets();
+        RolloutId id = id(request);
+        return rollouts.find(id)
+                .filter(rollout -> fleets.sees(rollout.change().fleet()))
+                .orElseThrow(() -> unknown(id));
+    }
+
+    /** Nobody finds out by asking which rollouts others have. */
+    private void requireChange(ApiRequest request) {
+        FleetScope fleets = request.required(Principal.class).fleets();
+        RolloutId id = id(request);
+        boolean isOwn =
+                !fleets.isLimited()
+                        || rollouts.find(id)
+                                .filter(rollout -> fleets.changes(rollout.change().fleet()))
+                                .isPresent();
+        if (!isOwn) {
+            throw fleets.refusal("the rollout " + id);
+        }
+    }
+
+    private static RolloutId id(ApiRequest request) {
+        return RolloutId.parse(request.path("id"))
+                .orElseThrow(() -> RolloutQueries.badRequest("the rollout ID must be a UUID"));
+    }
+
+    private static MyriarchException unknown(RolloutId id) {
+        return new MyriarchException(ErrorCode.NOT_FOUND, "there is no rollout " + id);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.myriarch.delivery.rollout.controller;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.decision.Estimate;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Computes and caches when rollouts will finish, so that the cost does not grow with the number of
+ * viewers. An estimate is reused for up to five minutes while its rollout is unchanged, and for 15
+ * seconds while targets keep changing. Thread-safe.
+ */
+public final class EstimateCache {
+    private static final Duration MAX_AGE_AFTER_CHANGE = Duration.ofSeconds(15);
+    private static final Duration MAX_AGE = Duration.ofMinutes(5);
+    private static final int MAX_ENTRIES = 200;
+
+    private final RolloutViews views;
+    private final RolloutStore rollouts;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<RolloutId, Known> known = new LinkedHashMap<>();
+
+    /**
+     * @param status the rollout cannot be in another one
+     */
+    private record Known(
+            RolloutStatus status, Instant state, Instant at, Optional<Estimate> estimate) {
+        boolean holds(Rollout.State now, Instant time) {
+            Duration age = Duration.between(at, time);
+            return status == now.status()
+                    && age.compareTo(state.equals(now.updatedAt()) ? MAX_AGE : MAX_AGE_AFTER_CHANGE)
+                            < 0;
+        }
+    }
+
+    public EstimateCache(RolloutViews views, RolloutStore rollouts) {
+        this.rollouts = rollouts;
+        this.views = views;
+    }
+
+    /**
+     * @param view as for a tick
+     */
+    public Optional<Estimate> of(RolloutView view, Instant now) {
+        return alone(view, now)
+                .map(estimate ->
+                        estimate.latestEnd().isPresent() && mayGiveWay(view.rollout())
+                                ? estimate.openEnded(
+                                        "agents may have to wait for the fleet's other rollout")
+                                : estimate);
+    }
+
+    /** Not cached: the other rollout starts and finishes without changing this one. */
+    private boolean mayGiveWay(Rollout rollout) {
+        RolloutKind other =
+                rollout.change().kind() == RolloutKind.CONFIG
+                        ? RolloutKind.VERSION
+                        : RolloutKind.CONFIG;
+        return !Forecast.anywhere(rollout).isEmpty()
+                && rollouts.findLive(rollout.change().fleet(), other).isPresent();
+    }
+
+    private Optional<Estimate> alone(RolloutView view, Instant now) {
+        Rollout rollout = view.rollout();
+        Optional<Known> before = find(rollout.id());
+        if (before.isPresent() && before.get().holds(rollout.state(), now)) {
+            return before.get().estimate();
+        }
+        boolean isLive = rollout.state().status().isLive();
+        List<Estimate.TargetGroup> waiting =
+                isLive && Forecast.needsZones(view.policy())
+                        ? views.waiting(rollout.id(), view.policy())
+                        : Forecast.anywhere(rollout);
+        Optional<Estimate> estimate = Forecast.of(view, waiting, now);
+        if (isLive) {
+            put(
+                    rollout.id(),
+                    new Known(
+                            rollout.state().status(), rollout.state().updatedAt(), now, estimate));
+        }
+        return estimate;
+    }
+
+    private Optional<Known> find(RolloutId id) {
+        lock.lock();
+        try {
+            return Optional.ofNullable(known.get(id));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void put(RolloutId id, Known estimate) {
+        lock.lock();
+        try {
+            known.remove(id);
+            known.put(id, estimate);
+            if (known.size() > MAX_ENTRIES) {
+                known.remove(known.keySet().iterator().next());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package dev.myriarch.delivery.rollout.controller;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.RolloutView.Surroundings;
+import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.delivery.rollout.decision.RolloutViews.Moving;
+import dev.myriarch.delivery.rollout.engine.RolloutDecider;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Advances every live rollout on each tick of the leader. To save work it remembers which rollouts
+ * had nothing to do, and keeps an {@link TargetWorkQueue} or a {@link PagedTargetScan} for each
+ * large one. A new leader starts without that state and checks every rollout. Thread-safe.
+ */
+final class RolloutReconciler {
+    /** Targets of one transaction, for which their agents cannot report. */
+    static final int PART = 500;
+
+    /** Decisions about one rollout before the others have their turn. */
+    private static final int ROUNDS = 100;
+
+    /** A waiting target says that its window has closed when somebody looks, without any event. */
+    private static final Duration MAX_IDLE = Duration.ofMinutes(1);
+
+    private final RolloutViews views;
+    private final InstantSource clock;
+    private final Function<RolloutId, Surroundings> surroundings;
+    private final Predicate<Decision> write;
+    private final BoundedCycle<RolloutId> cycle;
+
+    /** Held for a whole tick: news that one tick has read, another would miss. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    /** Fair, so that an executor waits for one part of a large rollout and not for all. */
+    private final ReentrantLock starts = new ReentrantLock(true);
+
+    private final Map<RolloutId, Quiet> quiet = new ConcurrentHashMap<>();
+    private final Map<RolloutId, TargetWorkQueue> agendas = new HashMap<>();
+    private final Map<RolloutId, PagedTargetScan> sweeps = new HashMap<>();
+    private Optional<String> mark = Optional.empty();
+
+    /**
+     * @param state before the last decisions
+     * @param until something is due then in any case
+     */
+    private record Quiet(String state, Surroundings around, Instant until) {}
+
+    /**
+     * @param write says false when somebody else was faster
+     */
+    RolloutReconciler(
+            RolloutViews views,
+            InstantSource clock,
+            Function<RolloutId, Surroundings> surroundings,
+            Predicate<Decision> write) {
+        this.views = views;
+        this.clock = clock;
+        this.surroundings = surroundings;
+        this.write = write;
+        this.cycle = new BoundedCycle<>("the rollout tick", clock);
+    }
+
+    void tick() {
+        turn.lock();
+        try {
+            Map<RolloutId, Moving> due = new LinkedHashMap<>();
+            listen().stream()
+                    .filter(rollout -> !isQuiet(rollout))
+                    .forEach(rollout -> due.put(rollout.id(), rollout));
+            cycle.run(due.keySet(), id -> advance(Objects.requireNonNull(due.get(id))));
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /**
+     * Reads, decides and writes while no other thread starts targets. Otherwise a tick and an
+     * executor could both find an agent free, and start it in two rollouts.
+     */
+    <T> T starting(Supplier<T> work) {
+        starts.lock();
+        try {
+            return work.get();
+        } finally {
+            starts.unlock();
+        }
+    }
+
+    /** When to look at one of them again, also without an event. */
+    Optional<Instant> next() {
+        return quiet.values().stream().map(Quiet::until).min(Instant::compareTo);
+    }
+
+    private List<Moving> listen() {
+        List<Moving> moving = views.moving(mark);
+        List<RolloutId> ids = moving.stream().map(Moving::id).toList();
+        quiet.keySet().retainAll(ids);
+        agendas.keySet().retainAll(ids);
+        sweeps.keySet().retainAll(ids);
+        for (Moving rollout : moving) {
+            if (!rollout.news().isEmpty()) {
+                quiet.remove(rollout.id());
+                agenda(rollout.id()).hear(rollout.news());
+            }
+        }
+        mark = moving.stream().map(Moving::mark).findFirst();
+        return moving;
+    }
+
+    private TargetWorkQueue agenda(RolloutId id) {
+        return agendas.computeIfAbsent(id, _ -> new TargetWorkQueue(PART));
+    }
+
+    private boolean isQuiet(Moving rollout) {
+        Quiet known = quiet.get(rollout.id());
+        return known != null
+                && known.state().equals(rollout.state())
+                && known.around().equals(surroundings.apply(rollout.id()))
+                && clock.instant().isBefore(known.until());
+    }
+
+    private void advance(Moving rollout) {
+        RolloutId id = rollout.id();
+        Instant begin = clock.instant();
+        for (int round = 0; round < ROUNDS && (round == 0 || cycle.hasTimeLeft()); round++) {
+            Surroundings around = surroundings.apply(id);
+            // It stays due when the rounds run out, or one of them fails.
+            quiet.put(id, new Quiet(rollout.state(), around, begin));
+            Optional<RolloutView> view = views.view(id, List.of(), around);
+            if (view.isEmpty()) {
+                return;
+            }
+            Supplier<Optional<Decision>> decide = () -> decide(view.get(), begin);
+            // The tick of a version rollout starts no target, and may wait for its executor.
+            boolean mayStart = view.get().rollout().change().kind() == RolloutKind.CONFIG;
+            Optional<Decision> last = mayStart ? starting(decide) : decide.get();
+            if (last.isPresent()) {
+                Instant longest = clock.instant().plus(MAX_IDLE);
+                Instant until = last.get().wakeAt().filter(longest::isAfter).orElse(longest);
+                quiet.put(id, new Quiet(rollout.state(), around, until));
+                return;
+            }
+        }
+    }
+
+    /** Empty when another decision has to follow at once. */
+    private Optional<Decision> decide(RolloutView bare, Instant begin) {
+        RolloutId id = bare.rollout().id();
+        if (bare.surroundings().readOnly()
+                && bare.rollout().change().kind() == RolloutKind.VERSION) {
+            return Optional.of(RolloutDecider.decide(bare, new EngineEvent.Tick(), begin));
+        }
+        PagedTargetScan scan = sweeps.computeIfAbsent(id, _ -> new PagedTargetScan(PART, clock));
+        if (scan.divides(bare)) {
+            return scan.tick(bare, new Swept(views, id, bare.surroundings(), write));
+        }
+        return agenda(id).divides(bare) ? decidePart(bare, begin) : decideWhole(bare);
+    }
+
+    private record Swept(
+            RolloutViews views, RolloutId id, Surroundings around, Predicate<Decision> writer)
+            implements PagedTargetScan.Store {
+        @Override
+        public RolloutView view(List<AgentId> targets) {
+            return views.view(id, targets, around).orElseThrow();
+        }
+
+        @Override
+        public SequencedMap<AgentId, TargetStatus> statuses(Rollout rollout) {
+            return views.statuses(rollout);
+        }
+
+        @Override
+        public SequencedMap<AgentId, TargetStatus> outsideQueue(Rollout rollout) {
+            return views.outsideQueue(rollout);
+        }
+
+        @Override
+        public boolean write(Decision decision) {
+            return writer.test(decision);
+        }
+    }
+
+    private Optional<Decision> decideWhole(RolloutView bare) {
+        RolloutView view = views.whole(bare);
+        Instant now = clock.instant();
+        Decision decision = RolloutDecider.decide(view, new EngineEvent.Tick(), now);
+        boolean isLast =
+                write.test(decision) && decision.wakeAt().filter(at -> !at.isAfter(now)).isEmpty();
+        return isLast ? Optional.of(decision) : Optional.empty();
+    }
+
+    private Optional<Decision> decidePart(RolloutView bare, Instant begin) {
+        TargetWorkQueue workQueue = agenda(bare.rollout().id());
+        TargetWorkQueue.Part part =
+                workQueue.next(bare, begin, () -> views.statuses(bare.rollout()));
+        RolloutView view = views.with(bare, part.agents());
+        Instant now = clock.instant();
+        Decision decision = RolloutDecider.decide(view, part.tick(), now);
+        if (!write.test(decision)) {
+            return Optional.empty();
+        }
+        workQueue.learn(view, decision, clock.instant());
+        return part.isLast(decision, now) ? Optional.of(decision) : Optional.empty();
+    }
+}

@@ -1,0 +1,451 @@
+package dev.myriarch.delivery.rollout.controller;
+
+import dev.myriarch.delivery.rollout.ActionPrecondition;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.DecisionStore;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.Retry;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.RolloutView.Surroundings;
+import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.delivery.rollout.engine.ActionRecord;
+import dev.myriarch.delivery.rollout.engine.ActionRules;
+import dev.myriarch.delivery.rollout.engine.RolloutDecider;
+import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
+import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.audit.AuditEvent;
+import dev.myriarch.platform.cluster.BusEvent;
+import dev.myriarch.platform.cluster.EventBus;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+
+/**
+ * Loads, decides, writes, and then does what follows. {@link #plan} and {@link #tick} are for the
+ * leader; operators may come to any replica, and the database decides whose decision counts. It
+ * keeps nothing between two calls that the next leader would need. Thread-safe.
+ */
+public final class RolloutRunner {
+    /** How often an answer is decided about while others keep being faster. */
+    private static final int ROUNDS = 50;
+
+    static final int ATTEMPTS = 5;
+    private static final int CHUNK = 500;
+    static final String GITOPS = "gitops";
+    private static final String SYSTEM = "system";
+
+    private final ActiveSnapshot snapshot;
+    private final Stores stores;
+    private final EventBus bus;
+    private final InstantSource clock;
+    private final Supplier<Surroundings> surroundings;
+    private final String serverTimezone;
+    private final Supplier<UUID> newId;
+    private final EffectDispatcher dispatcher;
+    private final RolloutReconciler reconciler;
+    private final BoundedCycle<String> planning;
+
+    /** The stores that the runner reads and writes. */
+    public record Stores(
+            RolloutViews views,
+            DecisionStore decisions,
+            RolloutStore rollouts,
+            CommitAuthors authors,
+            StoppedAgents stopped) {}
+
+    /** Finds {@link FleetView#stopped}. */
+    @FunctionalInterface
+    public interface StoppedAgents {
+        /**
+         * @param assigned what the snapshot renders for agents of the fleet
+         */
+        Set<AgentId> among(Snapshot snapshot, String fleet, Map<AgentId, ConfigHash> assigned);
+    }
+
+    /** Finds the authors of commits. */
+    @FunctionalInterface
+    public interface CommitAuthors {
+        /**
+         * E-mail addresses of everybody who wrote something that a rollout begun now would bring,
+         * each in a line. Empty when one of the commits does not say, as that of a folder.
+         */
+        Optional<String> emailsOf(String fleet, RolloutKind kind, String revision);
+    }
+
+    /**
+     * @param serverTimezone IANA zone of agents and policies without one
+     * @param dispatcher takes what is not about configurations
+     */
+    public RolloutRunner(
+            ActiveSnapshot snapshot,
+            Stores stores,
+            EventBus bus,
+            InstantSource clock,
+            Supplier<Surroundings> surroundings,
+            String serverTimezone,
+            Supplier<UUID> newId,
+            EffectDispatcher dispatcher) {
+        this.snapshot = snapshot;
+        this.stores = stores;
+        this.bus = bus;
+        this.clock = clock;
+        this.surroundings = surroundings;
+        this.serverTimezone = serverTimezone;
+        this.newId = newId;
+        this.dispatcher = dispatcher;
+        this.planning = new BoundedCycle<>("planning of configuration rollouts", clock);
+        this.reconciler =
+                new RolloutReconciler(
+                        stores.views(), clock, this::around, decision -> write(decision, SYSTEM));
+    }
+
+    /**
+     * Creates, replaces and completes rollouts of configurations, for every fleet that lacks one.
+     */
+    public void plan() {
+        Optional<Snapshot> current = snapshot.current();
+        if (current.isEmpty()) {
+            return;
+        }
+        planning.run(
+                stores.views().fleetsWithOpenConfigs(), fleet -> planConfigs(current.get(), fleet));
+    }
+
+    private void planConfigs(Snapshot current, String fleet) {
+        Optional<FleetView.Goal> goal = current.fleet(fleet).map(found -> goal(current, found));
+        PolicySnapshot policy =
+                goal.map(FleetView.Goal::policy)
+                        .orElseGet(
+                                () -> PolicySnapshot.builtIn(RolloutKind.CONFIG, serverTimezone));
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Optional<RolloutView> live = live(fleet, RolloutKind.CONFIG);
+            // While the live rollout brings the wanted state, only agents without a target matter.
+            Optional<RolloutId> covering =
+                    live.filter(each -> each.targets().isEmpty()).map(each -> each.rollout().id());
+            List<FleetView.Candidate> candidates =
+                    stores.views().withOpenConfigs(fleet, policy, covering);
+            FleetView view =
+                    new FleetView(
+                            fleet,
+                            RolloutKind.CONFIG,
+                            goal,
+                            candidates,
+                            live,
+                            Optional.empty(),
+                            nextId(),
+                            stores.stopped().among(current, fleet, assigned(candidates)));
+            Decision plan =
+                    goal.isPresent()
+                            ? RolloutPlanner.plan(view, clock.instant())
+                            : RolloutPlanner.planDeleted(view, clock.instant());
+            if (inParts(plan).stream().allMatch(part -> write(part, GITOPS))) {
+                return;
+            }
+        }
+        throw lost("the rollout of fleet " + fleet);
+    }
+
+    private static Map<AgentId, ConfigHash> assigned(List<FleetView.Candidate> candidates) {
+        Map<AgentId, ConfigHash> assigned = new HashMap<>();
+        for (FleetView.Candidate each : candidates) {
+            each.agent()
+                    .wanted()
+                    .assigned()
+                    .ifPresent(hash -> assigned.put(each.agent().id(), hash));
+        }
+        return assigned;
+    }
+
+    /** Offers to agents that missed their rollout stand alone, and each locks its agent. */
+    private static List<Decision> inParts(Decision plan) {
+        if (!plan.changes().stream().allMatch(Change.OfferConfig.class::isInstance)) {
+            return List.of(plan);
+        }
+        List<Decision> parts = new ArrayList<>();
+        for (List<Change> offers :
+                plan.changes().stream().gather(Gatherers.windowFixed(CHUNK)).toList()) {
+            List<AgentId> agents =
+                    offers.stream().map(each -> ((Change.OfferConfig) each).agent()).toList();
+            parts.add(
+                    new Decision(
+                            offers,
+                            List.of(new Effect.PushConfig(agents)),
+                            plan.wakeAt(),
+                            plan.reason()));
+        }
+        return parts;
+    }
+
+    private FleetView.Goal goal(Snapshot current, Fleet fleet) {
+        return new FleetView.Goal(
+                "",
+                current.revision(),
+                RolloutOrigin.GITOPS,
+                GITOPS,
+                "",
+                policy(current, fleet.updates().configPolicy(), RolloutKind.CONFIG),
+                annotations(fleet.name(), RolloutKind.CONFIG, current.revision()));
+    }
+
+    /** Who wrote the commits that the rollout follows from. */
+    Value.Mapping annotations(String fleet, RolloutKind kind, String revision) {
+        return SeparateApproverRule.annotations(stores.authors().emailsOf(fleet, kind, revision));
+    }
+
+    /** The policy of this name, or the built-in one. */
+    PolicySnapshot policy(Snapshot current, String name, RolloutKind kind) {
+        return PolicySnapshot.of(current, name, kind, serverTimezone);
+    }
+
+    /** The live rollout of a fleet, for the planner. */
+    Optional<RolloutView> live(String fleet, RolloutKind kind) {
+        return stores.views().live(fleet, kind, surroundings.get());
+    }
+
+    RolloutId nextId() {
+        return new RolloutId(newId.get());
+    }
+
+    /** Lets every live rollout go on as far as it can. */
+    public void tick() {
+        reconciler.tick();
+    }
+
+    /** When the next tick is due at the latest, by what the last one has seen. */
+    public Optional<Instant> nextTick() {
+        return reconciler.next();
+    }
+
+    private Surroundings around(RolloutId id) {
+        Surroundings calm = surroundings.get();
+        return dispatcher.isBusy(id) ? calm.withBusyExecutor() : calm;
+    }
+
+    /**
+     * The updates that may begin now; they are recorded as requested. The decision for the whole
+     * wave may no longer hold by the time the executor gets the last batch.
+     */
+    public List<Effect.Update> due(RolloutId id, int wave, List<Effect.Update> updates) {
+        return reconciler.starting(
+                () -> recordDue(id, new EngineEvent.ExecutorNeeded(wave, updates)));
+    }
+
+    private List<Effect.Update> recordDue(RolloutId id, EngineEvent event) {
+        for (int round = 0; round < ROUNDS; round++) {
+            Optional<RolloutView> view = stores.views().view(id, event, surroundings.get());
+            if (view.isEmpty()) {
+                return List.of();
+            }
+            Instant now = clock.instant();
+            Decision decision = RolloutDecider.decide(view.get(), event, now);
+            if (stores.decisions().write(decision, SYSTEM, now)) {
+                publish(decision);
+                return decision.effects().stream()
+                        .filter(Effect.StartUpdates.class::isInstance)
+                        .flatMap(each -> ((Effect.StartUpdates) each).updates().stream())
+                        .toList();
+            }
+        }
+        throw lost("rollout " + id);
+    }
+
+    /**
+     * What an executor says of the updates that it was asked for. Saying it twice changes nothing.
+     */
+    public void answered(RolloutId id, EngineEvent.ExecutorAnswered event) {
+        List<AgentId> agents = List.copyOf(event.agents());
+        for (int round = 0; round < ROUNDS; round++) {
+            Optional<RolloutView> view = stores.views().view(id, agents, surroundings.get());
+            if (view.isEmpty()
+                    || write(RolloutDecider.decide(view.get(), event, clock.instant()), SYSTEM)) {
+                return;
+            }
+        }
+        throw lost("rollout " + id);
+    }
+
+    /** What came back for a check. Saying it twice changes nothing. */
+    public void answered(RolloutId id, EngineEvent.CheckAnswered event) {
+        for (int round = 0; round < ROUNDS; round++) {
+            Optional<RolloutView> view = stores.views().view(id, event, surroundings.get());
+            if (view.isEmpty()
+                    || write(RolloutDecider.decide(view.get(), event, clock.instant()), SYSTEM)) {
+                return;
+            }
+        }
+        throw lost("rollout " + id);
+    }
+
+    /**
+     * What an operator asks for. It is in the audit log whether it is done or refused.
+     *
+     * @return the rollout afterwards
+     * @throws MyriarchException when there is no such rollout, when it is not what the operator saw
+     *     any more ({@link ErrorCode#CONFLICT}), or when the action is not allowed now ({@link
+     *     ErrorCode#PRECONDITION_FAILED})
+     */
+    public Rollout act(
+            RolloutId id, EngineEvent.Requested request, ActionPrecondition precondition) {
+        try {
+            return tryToAct(id, request, precondition);
+        } catch (MyriarchException refused) {
+            if (refused.code() == ErrorCode.CONFLICT
+                    || refused.code() == ErrorCode.PRECONDITION_FAILED) {
+                stores.decisions()
+                        .write(
+                                Decision.nothing(Optional.empty(), ""),
+                                ActionRecord.refused(id, request, refused, clock.instant()));
+            }
+            throw refused;
+        }
+    }
+
+    private Rollout tryToAct(
+            RolloutId id, EngineEvent.Requested request, ActionPrecondition precondition) {
+        EngineEvent event =
+                request.action() == OperatorAction.RETRY_FAILED
+                        ? prepareRetry(id, request, precondition)
+                        : request;
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            RolloutView view =
+                    stores.views()
+                            .view(id, event, surroundings.get())
+                            .orElseThrow(() -> unknown(id));
+            precondition.check(view.rollout());
+            Instant now = clock.instant();
+            Decision decision = RolloutDecider.decide(view, event, now);
+            if (decision.changes().isEmpty()) {
+                // After a lost attempt somebody else was faster, perhaps with the same request.
+                throw new MyriarchException(
+                        attempt > 0 ? ErrorCode.CONFLICT : ErrorCode.PRECONDITION_FAILED,
+                        decision.reason());
+            }
+            AuditEvent record = ActionRecord.done(view, request, now);
+            if (stores.decisions().write(decision, record)) {
+                follow(decision);
+                return stores.rollouts().find(id).orElseThrow(() -> unknown(id));
+            }
+        }
+        throw lost("rollout " + id);
+    }
+
+    /**
+     * Reads the targets in parts, and before the view that is decided on: an operator who read a
+     * whole fleet after it would lose every race against the leader.
+     */
+    private EngineEvent prepareRetry(
+            RolloutId id, EngineEvent.Requested request, ActionPrecondition precondition) {
+        RolloutViews views = stores.views();
+        RolloutView bare =
+                views.view(id, List.of(), surroundings.get()).orElseThrow(() -> unknown(id));
+        precondition.check(bare.rollout());
+        Optional<String> refusal = ActionRules.refusal(bare, request);
+        if (refusal.isPresent()) {
+            throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
+        }
+        return new EngineEvent.RetryPrepared(
+                request,
+                Retry.among(
+                        views.needed(bare.rollout(), request).stream()
+                                .gather(Gatherers.windowFixed(CHUNK))
+                                .map(part -> views.with(bare, part))));
+    }
+
+    boolean write(Decision decision, String actor) {
+        boolean written = stores.decisions().write(decision, actor, clock.instant());
+        if (written) {
+            follow(decision);
+        }
+        return written;
+    }
+
+    /** What follows from a decision that is written. */
+    private void follow(Decision decision) {
+        publish(decision);
+        decision.effects().forEach(this::run);
+    }
+
+    private void publish(Decision decision) {
+        decision.changes().stream()
+                .map(RolloutRunner::about)
+                .flatMap(Optional::stream)
+                .distinct()
+                .forEach(id -> bus.publish(new BusEvent.RolloutChanged(id.uuid())));
+    }
+
+    private static Optional<RolloutId> about(Change change) {
+        return switch (change) {
+            case Change.OfRollout of -> Optional.of(of.rollout());
+            case Change.Create create -> Optional.of(create.rollout().id());
+            case Change.OfferConfig _, Change.RecordPlannedTarget _ -> Optional.empty();
+        };
+    }
+
+    private void run(Effect effect) {
+        switch (effect) {
+            case Effect.PushConfig(List<AgentId> agents) -> {
+                for (int from = 0; from < agents.size(); from += CHUNK) {
+                    bus.publish(
+                            new BusEvent.DesiredStateChanged(
+                                    agents.subList(from, Math.min(from + CHUNK, agents.size()))));
+                }
+            }
+            case Effect.Notify notice -> dispatcher.tell(notice);
+            case Effect.StartUpdates updates -> dispatcher.start(updates);
+            case Effect.CancelUpdates updates -> dispatcher.cancel(updates);
+            case Effect.AskCheck question -> dispatcher.ask(question);
+        }
+    }
+
+    static void attempt(List<RuntimeException> failures, Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            failures.add(e);
+        }
+    }
+
+    static void rethrow(List<RuntimeException> failures) {
+        if (!failures.isEmpty()) {
+            RuntimeException first = failures.getFirst();
+            failures.subList(1, failures.size()).forEach(first::addSuppressed);
+            throw first;
+        }
+    }
+
+    private static MyriarchException unknown(RolloutId id) {
+        return new MyriarchException(ErrorCode.NOT_FOUND, "there is no rollout " + id);
+    }
+
+    static MyriarchException lost(String what) {
+        return new MyriarchException(
+                ErrorCode.CONFLICT,
+                "%s changed %d times while it was being evaluated".formatted(what, ATTEMPTS));
+    }
+}

@@ -1,0 +1,326 @@
+package dev.myriarch.delivery.rollout.controller;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.ConfigGate;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
+import dev.myriarch.delivery.rollout.plan.SkippedBridgeRecorder;
+import dev.myriarch.delivery.version.MemberVersions;
+import dev.myriarch.delivery.version.SelectionKeeper;
+import dev.myriarch.delivery.version.VersionSelection;
+import dev.myriarch.delivery.version.VersionTarget;
+import dev.myriarch.delivery.version.VersionTargets;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Creates, replaces and completes rollouts of versions. It remembers what it has recorded in the
+ * present term of the leader, so it is confined to the job that plans.
+ */
+public final class VersionPlans {
+    /** How often every fleet is looked at, in case a replica has given its agents an old target. */
+    private static final Duration REPAIR = Duration.ofMinutes(1);
+
+    private final ActiveSnapshot snapshot;
+    private final Choices choices;
+    private final Stores stores;
+    private final RolloutRunner runner;
+    private final SkippedBridgeRecorder bridges;
+    private final InstantSource clock;
+    private final BoundedCycle<String> cycle;
+    private final LongSupplier term;
+
+    /** By fleet, the target that others know to be planned. */
+    private final Map<String, String> recorded = new HashMap<>();
+
+    /**
+     * By fleet, the rollout that is held up and the revision that its agents were held against.
+     * That renders the configurations of the whole fleet, and this plans every second.
+     */
+    private final Map<String, String> judged = new HashMap<>();
+
+    private long lastTerm = -1;
+
+    /** Until then, only fleets are looked at that changed, or have something to do. */
+    private Instant nextRepair = Instant.MIN;
+
+    /**
+     * The target versions of fleets, and who keeps them up to date.
+     *
+     * @param gate holds a rollout up whose configurations do not fit its version
+     */
+    public record Choices(SelectionKeeper keeper, VersionTargets targets, ConfigGate gate) {}
+
+    public record Stores(RolloutViews views, RolloutStore rollouts, MemberVersions members) {}
+
+    /**
+     * @param term number of the present term of the leader
+     */
+    public VersionPlans(
+            ActiveSnapshot snapshot,
+            Choices choices,
+            Stores stores,
+            RolloutRunner runner,
+            SkippedBridgeRecorder bridges,
+            InstantSource clock,
+            LongSupplier term) {
+        this.snapshot = snapshot;
+        this.choices = choices;
+        this.stores = stores;
+        this.runner = runner;
+        this.bridges = bridges;
+        this.clock = clock;
+        this.cycle = new BoundedCycle<>("planning of version rollouts", clock);
+        this.term = term;
+    }
+
+    public void plan() {
+        choices.keeper().reconcile();
+        long present = term.getAsLong();
+        if (present != lastTerm) {
+            // Another leader may have recorded something else in between.
+            recorded.clear();
+            nextRepair = Instant.MIN;
+            bridges.beginTerm();
+            lastTerm = present;
+        }
+        snapshot.current().ifPresent(this::plan);
+    }
+
+    private void plan(Snapshot current) {
+        boolean isThorough = !clock.instant().isBefore(nextRepair);
+        if (isThorough) {
+            judged.clear();
+        }
+        List<RuntimeException> failures = new ArrayList<>();
+        Map<String, Want> wants = new TreeMap<>();
+        for (Fleet fleet : current.fleets()) {
+            RolloutRunner.attempt(
+                    failures,
+                    () -> {
+                        Want want = want(current, fleet);
+                        if (isThorough || !want.isRecorded()) {
+                            stores.members().retarget(fleet.name(), want.version());
+                        }
+                        wants.put(fleet.name(), want);
+                    });
+        }
+        Set<String> live = stores.rollouts().liveByFleet(RolloutKind.VERSION).keySet();
+        live.forEach(fleet -> wants.putIfAbsent(fleet, Want.NOTHING));
+        Set<String> open = stores.views().fleetsWithOpenVersions();
+        RolloutRunner.attempt(
+                failures,
+                () ->
+                        cycle.run(
+                                wants.keySet(),
+                                fleet -> {
+                                    Want want = Objects.requireNonNull(wants.get(fleet));
+                                    boolean isDue = isThorough || !want.isRecorded();
+                                    if (isDue
+                                            || live.contains(fleet)
+                                            || (want.goal().isPresent() && open.contains(fleet))) {
+                                        plan(fleet, want, isDue);
+                                    }
+                                }));
+        RolloutRunner.rethrow(failures);
+        nextRepair = isThorough ? clock.instant().plus(REPAIR) : nextRepair;
+    }
+
+    /**
+     * What a fleet is to have.
+     *
+     * @param version its target, also where nobody changes versions
+     * @param goal empty when nothing is asked of it
+     * @param known the target that others know to be planned
+     */
+    private record Want(
+            Optional<SemanticVersion> version, Optional<Goal> goal, Optional<String> known) {
+        /** Of a fleet that is gone. */
+        static final Want NOTHING = new Want(Optional.empty(), Optional.empty(), Optional.empty());
+
+        boolean isRecorded() {
+            return known.equals(Optional.of(goal.map(Goal::to).orElse("")));
+        }
+    }
+
+    private Want want(Snapshot current, Fleet fleet) {
+        VersionTarget target = choices.targets().of(fleet);
+        boolean isManaged =
+                fleet.updates().executor() != Fleet.UpdateExecutor.NONE
+                        && target.version().isPresent();
+        boolean isNew =
+                target.source() == VersionTarget.Source.UI
+                        && target.selection()
+                                .filter(choice -> choice.planned().isEmpty())
+                                .isPresent();
+        return new Want(
+                target.version(),
+                isManaged ? Optional.of(goal(current, fleet, target)) : Optional.empty(),
+                isNew ? Optional.empty() : Optional.ofNullable(recorded.get(fleet.name())));
+    }
+
+    private void plan(String fleet, Want want, boolean isDue) {
+        write(fleet, want.goal(), want.known());
+        if (isDue && want.goal().isPresent()) {
+            bridges.tell(stores.views().bridges(fleet), want.goal().get().to(), clock.instant());
+        }
+    }
+
+    private void write(String fleet, Optional<Goal> goal, Optional<String> known) {
+        for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
+            Instant now = clock.instant();
+            Optional<RolloutView> live = runner.live(fleet, RolloutKind.VERSION);
+            FleetView view =
+                    new FleetView(
+                            fleet,
+                            RolloutKind.VERSION,
+                            goal,
+                            goal.map(each -> candidates(fleet, each, live)).orElse(List.of()),
+                            live,
+                            known,
+                            runner.nextId());
+            boolean isDeleted =
+                    goal.isEmpty()
+                            && snapshot.current()
+                                    .flatMap(current -> current.fleet(fleet))
+                                    .isEmpty();
+            Decision decision =
+                    isDeleted
+                            ? RolloutPlanner.planDeleted(view, now)
+                            : gated(view, RolloutPlanner.plan(view, now), now);
+            if (runner.write(decision, goal.map(Goal::by).orElse(RolloutRunner.GITOPS))) {
+                decision.changes().stream()
+                        .filter(Change.RecordPlannedTarget.class::isInstance)
+                        .map(Change.RecordPlannedTarget.class::cast)
+                        .forEach(planned -> recorded.put(fleet, planned.version()));
+                return;
+            }
+            judged.remove(fleet);
+        }
+        throw RolloutRunner.lost("the version rollout of fleet " + fleet);
+    }
+
+    /** While the live rollout brings the wanted version, only agents without a target matter. */
+    private List<FleetView.Candidate> candidates(
+            String fleet, Goal goal, Optional<RolloutView> live) {
+        Optional<RolloutId> covering =
+                live.map(RolloutView::rollout)
+                        .filter(rollout ->
+                                TargetRefMatcher.isSameVersion(goal.to(), rollout.change().to()))
+                        .map(Rollout::id);
+        return stores.views().withOpenVersions(fleet, goal.policy(), covering);
+    }
+
+    private Decision gated(FleetView view, Decision plan, Instant now) {
+        Optional<Snapshot> current = snapshot.current();
+        Optional<Fleet> fleet = current.flatMap(each -> each.fleet(view.fleet()));
+        if (fleet.isEmpty()) {
+            return plan;
+        }
+        Optional<Change.Create> create =
+                plan.changes().stream()
+                        .filter(Change.Create.class::isInstance)
+                        .map(Change.Create.class::cast)
+                        .findFirst();
+        if (create.isPresent()) {
+            List<AgentId> agents =
+                    create.get().targets().stream().map(RolloutTarget::agent).toList();
+            String version = create.get().rollout().change().to();
+            ConfigGate.Fit fit = choices.gate().check(current.get(), fleet.get(), agents, version);
+            return ConfigGate.begin(plan, create.get(), fit, now);
+        }
+        Optional<RolloutView> held =
+                view.live()
+                        .filter(live ->
+                                live.rollout().state().status() == RolloutStatus.PAUSED
+                                        && ConfigGate.isHeld(live.rollout()));
+        if (held.isEmpty() || !plan.changes().isEmpty()) {
+            return plan;
+        }
+        Rollout rollout = held.get().rollout();
+        String question = rollout.id() + " " + current.get().revision();
+        if (question.equals(judged.put(view.fleet(), question))) {
+            return plan;
+        }
+        List<AgentId> agents = stores.views().unsettled(rollout);
+        ConfigGate.Fit fit =
+                choices.gate().check(current.get(), fleet.get(), agents, rollout.change().to());
+        return ConfigGate.again(rollout, fit, now)
+                .map(change -> new Decision(List.of(change), List.of(), Optional.empty(), ""))
+                .orElse(plan);
+    }
+
+    private Goal goal(Snapshot current, Fleet fleet, VersionTarget target) {
+        Fleet.Updates updates = fleet.updates();
+        boolean isChosen = target.source() == VersionTarget.Source.UI;
+        String policy =
+                isChosen
+                        ? updates.selection().rolloutPolicy().orElse(updates.versionPolicy())
+                        : updates.versionPolicy();
+        Optional<VersionSelection.Choice> choice =
+                target.selection().filter(_ -> isChosen).map(VersionSelection::choice);
+        return new Goal(
+                "",
+                target.version().orElseThrow().toString(),
+                isChosen ? RolloutOrigin.UI : RolloutOrigin.GITOPS,
+                choice.map(VersionSelection.Choice::by).orElse(RolloutRunner.GITOPS),
+                choice.map(VersionSelection.Choice::reason).orElse(""),
+                runner.policy(current, policy, RolloutKind.VERSION),
+                annotations(current, fleet, choice));
+    }
+
+    /** What the executor is given stays the same for the whole rollout. */
+    private Value.Mapping annotations(
+            Snapshot current, Fleet fleet, Optional<VersionSelection.Choice> choice) {
+        Map<String, Value> entries =
+                new LinkedHashMap<>(
+                        runner.annotations(fleet.name(), RolloutKind.VERSION, current.revision())
+                                .entries());
+        entries.put(VersionNotes.EXECUTOR, Value.of(fleet.updates().executor().text()));
+        fleet.updates()
+                .executorReference()
+                .ifPresent(name -> entries.put(VersionNotes.EXECUTOR_REFERENCE, Value.of(name)));
+        entries.put(VersionNotes.DISTRIBUTION, Value.of(fleet.collector().distribution()));
+        entries.put(VersionNotes.PARAMETERS, fleet.updates().parameters());
+        entries.put(VersionNotes.COMMIT, Value.of(current.revision()));
+        choice.ifPresent(each ->
+                entries.put(
+                        VersionNotes.SELECTION,
+                        Value.ofTexts(
+                                Map.of(
+                                        "selectedBy", each.by(),
+                                        "selectedAt", each.at().toString(),
+                                        "reason", each.reason()))));
+        return new Value.Mapping(entries);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.myriarch.delivery.rollout.decision;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.delivery.rollout.policy.StartTimes;
+import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
+import dev.myriarch.delivery.rollout.policy.Zones;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
+import dev.myriarch.lib.base.Value;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The inputs that all targets of one decision share: rollout, policy, time and the start times per
+ * time zone. Confined to that decision.
+ */
+public final class DecisionContext {
+    /** Annotation of a rollout for which an operator has lifted the freezes. */
+    public static final String FREEZE_OVERRIDE = "freezeOverride";
+
+    private static final Value UPDATER = Value.of("updater");
+
+    private final RolloutView view;
+    private final Instant now;
+    private final boolean needsUpdater;
+    private final List<Freeze> freezes;
+    private final Map<String, StartTime> startTimes = new HashMap<>();
+
+    public DecisionContext(RolloutView view, Instant now) {
+        this.view = view;
+        this.now = now;
+        this.needsUpdater =
+                kind() == RolloutKind.VERSION
+                        && UPDATER.equals(
+                                rollout().annotations().entries().get(VersionNotes.EXECUTOR));
+        this.freezes = freezes(rollout(), policy());
+    }
+
+    /** Freezes that hold for the rollout. */
+    public static List<Freeze> freezes(Rollout rollout, PolicySnapshot policy) {
+        return rollout.annotations().entries().containsKey(FREEZE_OVERRIDE)
+                ? List.of()
+                : policy.gates().freezes();
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    public Rollout rollout() {
+        return view.rollout();
+    }
+
+    /** Those of the view, as they were before. */
+    public List<TargetView> targets() {
+        return view.targets();
+    }
+
+    public RolloutKind kind() {
+        return view.rollout().change().kind();
+    }
+
+    public PolicySnapshot policy() {
+        return view.policy();
+    }
+
+    public RolloutView.Surroundings surroundings() {
+        return view.surroundings();
+    }
+
+    /** Whether versions are changed by the updaters beside the collectors. */
+    public boolean needsUpdater() {
+        return needsUpdater;
+    }
+
+    /** When agents of this zone may start; computed once for each zone. */
+    public StartTime startTime(String timezone) {
+        PolicySnapshot.Windows windows = policy().windows();
+        return windows.windows().isEmpty() && freezes.isEmpty()
+                ? StartTime.NOW
+                : startTimes.computeIfAbsent(
+                        timezone,
+                        name ->
+                                StartTimes.of(
+                                        windows.windows(),
+                                        freezes,
+                                        Zones.of(name, windows.defaultTimezone()),
+                                        now));
+    }
+
+    /** When an agent whose connection the server ended counts as offline. */
+    public Instant reconnectUntil(AgentView agent) {
+        return agent.link().since().plus(surroundings().reconnectGrace());
+    }
+}

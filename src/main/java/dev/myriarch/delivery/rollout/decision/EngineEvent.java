@@ -1,0 +1,125 @@
+package dev.myriarch.delivery.rollout.decision;
+
+import dev.myriarch.delivery.rollout.CheckReply;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Why a decision about a rollout is due. */
+public sealed interface EngineEvent {
+    /** Time has passed, or an agent has reported something. */
+    record Tick(UnloadedTargetSummary unloaded) implements EngineEvent {
+        /** On a view with all the targets that a tick needs. */
+        public Tick() {
+            this(UnloadedTargetSummary.NONE);
+        }
+    }
+
+    /**
+     * An operator asks for something; {@code ActionRules.refusal} says whether it is allowed.
+     *
+     * @param reason may be empty
+     */
+    record Requested(OperatorAction action, Person person, String reason) implements EngineEvent {
+        public Requested {
+            Objects.requireNonNull(action, "action");
+            Objects.requireNonNull(person, "person");
+            Objects.requireNonNull(reason, "reason");
+        }
+
+        /** Reference of the principal. */
+        public String by() {
+            return person.reference();
+        }
+    }
+
+    /** A request to retry whose targets were read beforehand, so that the view needs none. */
+    record RetryPrepared(Requested request, Retry retry) implements EngineEvent {}
+
+    /**
+     * The executor is about to be asked for these updates. A call may take minutes, so each is
+     * decided about anew: the decision has those as {@link Effect.StartUpdates} that may begin, and
+     * writes down that they are asked for. Whoever leads next may not hear the answer.
+     */
+    record ExecutorNeeded(int wave, List<Effect.Update> updates) implements EngineEvent {
+        public ExecutorNeeded {
+            updates = List.copyOf(updates);
+        }
+    }
+
+    /**
+     * The result of {@link Effect.StartUpdates}.
+     *
+     * @param calledAt when the call began; reports of before are about something else
+     */
+    record ExecutorAnswered(Instant calledAt, Map<Effect.Update, Answer> answers)
+            implements EngineEvent {
+        public ExecutorAnswered {
+            Objects.requireNonNull(calledAt, "calledAt");
+            answers = Map.copyOf(answers);
+        }
+
+        /** Whom the answers are about. */
+        public Set<AgentId> agents() {
+            return answers.keySet().stream().map(Effect.Update::agent).collect(Collectors.toSet());
+        }
+    }
+
+    /**
+     * The result of {@link Effect.AskCheck}, whose {@code wave}, {@code check} and {@code due} it
+     * repeats.
+     *
+     * @param before what the query said when the wave began; empty when that was not asked, or not
+     *     answered
+     * @param query as it was asked, cut for people; empty for pipelines
+     */
+    record CheckAnswered(
+            int wave,
+            String check,
+            Instant due,
+            CheckReply reply,
+            Optional<Double> before,
+            String query)
+            implements EngineEvent {
+        public CheckAnswered {
+            Objects.requireNonNull(check, "check");
+            Objects.requireNonNull(due, "due");
+            Objects.requireNonNull(reply, "reply");
+            Objects.requireNonNull(before, "before");
+            Objects.requireNonNull(query, "query");
+        }
+    }
+
+    /** What an executor says about one target. */
+    sealed interface Answer {
+        /**
+         * @param reference job or delivery, may be empty
+         */
+        record Started(String reference) implements Answer {}
+
+        /**
+         * Not yet, and no mistake: the target is asked for again, less often the longer it takes.
+         *
+         * @param code such as {@link Waiting.Code#ARTIFACT}
+         */
+        record Later(Waiting.Code code, String reason) implements Answer {}
+
+        /**
+         * A request is open that people have to merge before anything changes. The target keeps its
+         * place among those that change, and is asked for again to hear what became of the request.
+         *
+         * @param again when to ask
+         */
+        record Merging(String reason, Instant again) implements Answer {}
+
+        record Failed(String message) implements Answer {}
+    }
+}

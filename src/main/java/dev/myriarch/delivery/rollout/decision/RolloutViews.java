@@ -1,0 +1,125 @@
+package dev.myriarch.delivery.rollout.decision;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * Reads what planner and engine decide on. A view may be put together from several statements: what
+ * changes a rollout gives it a new {@link Rollout.State#updatedAt}, and a decision on an older one
+ * is not written. Thread-safe.
+ */
+public interface RolloutViews {
+    /** The targets that a decision about {@code event} looks at; empty without such a rollout. */
+    Optional<RolloutView> view(RolloutId id, EngineEvent event, RolloutView.Surroundings around);
+
+    /** The view with only these targets, for showing why they wait. */
+    Optional<RolloutView> view(
+            RolloutId id, List<AgentId> targets, RolloutView.Surroundings around);
+
+    /** The same rollout with these targets. */
+    RolloutView with(RolloutView view, List<AgentId> targets);
+
+    /** The same rollout with all the targets that a tick needs. */
+    RolloutView whole(RolloutView view);
+
+    /** Which targets those are, in the order in which they may start. */
+    SequencedMap<AgentId, TargetStatus> statuses(Rollout rollout);
+
+    /** The same without the queue: waiting targets that no executor was asked for. */
+    SequencedMap<AgentId, TargetStatus> outsideQueue(Rollout rollout);
+
+    /** The agents of the targets that a decision about {@code event} looks at. */
+    List<AgentId> needed(Rollout rollout, EngineEvent event);
+
+    /** The agents of the targets that are {@link Rollout#unsettled}, in all waves. */
+    List<AgentId> unsettled(Rollout rollout);
+
+    /**
+     * What the page of a rollout needs: the view of a tick, or of a large rollout a few hundred
+     * targets that stand for the others.
+     */
+    Optional<RolloutView> shown(RolloutId id, RolloutView.Surroundings around);
+
+    /**
+     * The live rollout of a fleet with the targets that the planner looks at: of configurations one
+     * that is to get something else by now, if there is one, of versions those that an executor may
+     * be working on, without their agents.
+     */
+    Optional<RolloutView> live(String fleet, RolloutKind kind, RolloutView.Surroundings around);
+
+    /**
+     * What a list needs, in which each rollout may have thousands of targets: none of them, or one
+     * that its executor holds up while nothing moves.
+     */
+    RolloutView listed(Rollout rollout, RolloutView.Surroundings around);
+
+    /** The targets of a rollout that were not started, counted by wave and time zone. */
+    List<Estimate.TargetGroup> waiting(RolloutId id, PolicySnapshot policy);
+
+    /**
+     * How many agents of these fleets report which time zone, the empty one for none.
+     *
+     * @param attribute that names the zone
+     */
+    Map<String, Long> zones(List<String> fleets, String attribute);
+
+    /**
+     * Live rollouts in which something may be due, the oldest first.
+     *
+     * @param mark of the call before; without one there is no news
+     */
+    List<Moving> moving(Optional<String> mark);
+
+    /**
+     * A live rollout.
+     *
+     * @param state another one as soon as the rollout or its targets have changed
+     * @param news agents of open targets whose rows have changed since the call before
+     * @param mark for the next call, the same in all rollouts
+     */
+    record Moving(RolloutId id, String state, List<AgentId> news, String mark) {
+        public Moving {
+            news = List.copyOf(news);
+        }
+    }
+
+    /** Fleets with a live rollout of configurations, or with agents that lack theirs. */
+    Set<String> fleetsWithOpenConfigs();
+
+    /**
+     * The agents of a fleet that are not offered what the active revision renders for them, except
+     * where the rollout of just that was stopped.
+     *
+     * @param policy names the attributes that the views need
+     * @param covering a rollout whose targets are left out
+     */
+    List<FleetView.Candidate> withOpenConfigs(
+            String fleet, PolicySnapshot policy, Optional<RolloutId> covering);
+
+    /**
+     * These agents, whatever they are offered and wherever they belong, with their newest targets
+     * in the fleet.
+     */
+    List<FleetView.Candidate> candidates(
+            String fleet, PolicySnapshot policy, Collection<AgentId> agents);
+
+    /** Fleets with such collectors. */
+    Set<String> fleetsWithOpenVersions();
+
+    /** The collectors of a fleet that report another version than their target. */
+    List<FleetView.Candidate> withOpenVersions(
+            String fleet, PolicySnapshot policy, Optional<RolloutId> covering);
+
+    /** The Bridges of a fleet, whose collectors are updated elsewhere. */
+    List<AgentId> bridges(String fleet);
+}

@@ -1,0 +1,125 @@
+package dev.myriarch.delivery.rollout.decision;
+
+import dev.myriarch.delivery.rollout.Observations.Before;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.fleet.agent.HealthTransition;
+import dev.myriarch.fleet.agent.PackageReport;
+import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.RemoteConfigStatus;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Compares what an agent reports with a target's reference, which is a configuration hash or a
+ * version as {@code Refs} stores it. Also classifies the agent's health and finds why it rejected
+ * the reference.
+ */
+public final class TargetRefMatcher {
+    private TargetRefMatcher() {}
+
+    /** The agent says that it has it. */
+    public static boolean has(RolloutKind kind, AgentView agent, String reference) {
+        return switch (kind) {
+            case CONFIG ->
+                    agent.running()
+                            .config()
+                            .filter(config -> config.status() == RemoteConfigStatus.APPLIED)
+                            .flatMap(Reported.RemoteConfig::hash)
+                            .filter(hash -> hash.hex().equals(reference))
+                            .isPresent();
+            case VERSION -> isSameVersion(agent.running().version(), reference);
+        };
+    }
+
+    public static boolean isApplying(AgentView agent) {
+        return agent.running()
+                .config()
+                .filter(config -> config.status() == RemoteConfigStatus.APPLYING)
+                .isPresent();
+    }
+
+    /** Nothing speaks against it; not every agent reports its health. */
+    public static boolean isHealthy(AgentView agent) {
+        return agent.running().health().map(AgentView.Health::healthy).orElse(true);
+    }
+
+    /** A new process on its way up, or the old one on its way down. */
+    public static boolean isStarting(AgentView.Health health) {
+        return HealthTransition.matches(health.status(), health.error());
+    }
+
+    /**
+     * How the agent is before a change. One that has rejected its configuration may be healthy for
+     * a moment each time that it tries again, so its health does not matter.
+     */
+    public static Before condition(DecisionContext context, AgentView agent) {
+        if (agent.wanted().failed().isPresent()) {
+            return Before.REJECTING;
+        }
+        Instant longAgo = context.now().minus(context.policy().timing().applyTimeout());
+        return agent.running()
+                .health()
+                .filter(health -> !health.healthy())
+                .filter(health -> !isStarting(health) || health.at().isBefore(longAgo))
+                .map(_ -> Before.UNWELL)
+                .orElse(Before.WELL);
+    }
+
+    public static boolean is(Optional<ConfigHash> hash, String reference) {
+        return hash.isPresent() && hash.get().hex().equals(reference);
+    }
+
+    public static boolean isSameVersion(String one, String other) {
+        if (one.equals(other)) {
+            return true;
+        }
+        Optional<SemanticVersion> first = SemanticVersion.parse(one);
+        Optional<SemanticVersion> second = SemanticVersion.parse(other);
+        return first.isPresent()
+                && second.isPresent()
+                && first.get().compareTo(second.get()) == 0
+                && first.get().metadata().equals(second.get().metadata());
+    }
+
+    /**
+     * Why the agent does not get it; empty while it still may.
+     *
+     * @param since reports of before are about something else
+     */
+    public static Optional<String> refusal(
+            RolloutKind kind, AgentView agent, String reference, Instant since) {
+        return switch (kind) {
+            // The marker is cleared with every offer, so it is always about the latest one.
+            case CONFIG ->
+                    is(agent.wanted().failed(), reference)
+                            ? Optional.of(configError(agent))
+                            : Optional.empty();
+            case VERSION ->
+                    agent.updater()
+                            .flatMap(UpdaterView::collector)
+                            .filter(report -> !report.at().isBefore(since))
+                            .map(UpdaterView.Installation::state)
+                            .filter(state -> isInstallFailed(state, reference))
+                            .map(PackageReport.State::error);
+        };
+    }
+
+    /** After its own rollback a supervisor reports the previous configuration, without an error. */
+    public static String configError(AgentView agent) {
+        return agent.running()
+                .config()
+                .filter(config -> config.status() == RemoteConfigStatus.FAILED)
+                .filter(config -> config.hash().equals(agent.wanted().failed()))
+                .map(Reported.RemoteConfig::error)
+                // The stored error of an apply timeout also names the unhealthy component.
+                .filter(error -> !agent.history().rejection().startsWith(error))
+                .orElse(agent.history().rejection());
+    }
+
+    private static boolean isInstallFailed(PackageReport.State state, String reference) {
+        return state.status() == PackageReport.Status.INSTALL_FAILED
+                && isSameVersion(state.offeredVersion(), reference);
+    }
+}

@@ -1,0 +1,182 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.TargetCounts;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.decision.ConfigGate;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Which actions an operator may take now, and why not the others. */
+public final class ActionRules {
+    private ActionRules() {}
+
+    /**
+     * One action as the API shows it.
+     *
+     * @param refusal why it is not allowed now, for people; empty when it is
+     * @param needsReason whether it is refused without one
+     */
+    public record Allowed(OperatorAction action, Optional<String> refusal, boolean needsReason) {
+        public Allowed {
+            Objects.requireNonNull(action, "action");
+        }
+
+        public boolean isAllowed() {
+            return refusal.isEmpty();
+        }
+    }
+
+    /** Every action in a stable order, for this person. The view needs no targets. */
+    public static List<Allowed> actions(RolloutView view, Person person) {
+        return Arrays.stream(OperatorAction.values())
+                .map(action ->
+                        new Allowed(
+                                action,
+                                refusal(view, action, person),
+                                whyReason(view, action).isPresent()))
+                .toList();
+    }
+
+    private static Optional<String> refusal(
+            RolloutView view, OperatorAction action, Person person) {
+        return refusal(view, action)
+                .or(() ->
+                        action == OperatorAction.APPROVE
+                                ? SeparateApproverRule.refusal(view, person)
+                                : Optional.empty());
+    }
+
+    /**
+     * Why the action is not allowed now, whoever asks; empty when it is. The view needs no targets.
+     */
+    public static Optional<String> refusal(RolloutView view, OperatorAction action) {
+        RolloutStatus status = view.rollout().state().status();
+        return switch (action) {
+            case PAUSE -> pause(status);
+            case RESUME ->
+                    status == RolloutStatus.PAUSED
+                            ? Optional.empty()
+                            : Optional.of("only a paused rollout can be resumed; " + is(status));
+            case ABORT -> status.isLive() ? Optional.empty() : Optional.of(over(status));
+            case APPROVE -> approve(status);
+            case ROLLBACK -> rollback(status);
+            case RETRY_FAILED -> retry(view, status);
+            case OVERRIDE_FREEZE -> overrideFreeze(view, status);
+        };
+    }
+
+    /** The same with what the operator says. */
+    public static Optional<String> refusal(RolloutView view, EngineEvent.Requested request) {
+        return refusal(view, request.action(), request.person())
+                .or(() ->
+                        request.reason().isBlank()
+                                ? whyReason(view, request.action())
+                                : Optional.empty());
+    }
+
+    /** Why the action takes a reason; empty when it does not. */
+    private static Optional<String> whyReason(RolloutView view, OperatorAction action) {
+        if (action == OperatorAction.OVERRIDE_FREEZE) {
+            return Optional.of("overriding a freeze requires a reason");
+        }
+        if (OperatorSteps.goesOn(action) && ConfigGate.isHeld(view.rollout())) {
+            return Optional.of(
+                    "the configuration is incompatible with this version; give a reason to continue");
+        }
+        return action == OperatorAction.RESUME
+                ? CheckSteps.stuck(view.rollout(), view.policy()).stream()
+                        .findFirst()
+                        .map(check ->
+                                "check %s has not passed; give a reason to skip it"
+                                        .formatted(check.name()))
+                : Optional.empty();
+    }
+
+    private static Optional<String> overrideFreeze(RolloutView view, RolloutStatus status) {
+        if (!status.isLive()) {
+            return Optional.of(over(status));
+        }
+        if (view.policy().gates().freezes().isEmpty()) {
+            return Optional.of("the rollout's policy has no freezes");
+        }
+        return view.rollout().annotations().entries().containsKey(DecisionContext.FREEZE_OVERRIDE)
+                ? Optional.of("the freezes are already overridden")
+                : Optional.empty();
+    }
+
+    private static Optional<String> pause(RolloutStatus status) {
+        return switch (status) {
+            case PENDING, RUNNING, WAITING_APPROVAL -> Optional.empty();
+            case PAUSED -> Optional.of("the rollout is already paused");
+            case FAILED -> Optional.of("the rollout has failed, so there is nothing to pause");
+            case ROLLING_BACK -> Optional.of("a rollback cannot be paused; abort it instead");
+            case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> Optional.of(over(status));
+        };
+    }
+
+    private static Optional<String> approve(RolloutStatus status) {
+        return switch (status) {
+            case WAITING_APPROVAL -> Optional.empty();
+            case PAUSED -> Optional.of("the rollout is paused; resume it first");
+            case PENDING, RUNNING, FAILED, ROLLING_BACK ->
+                    Optional.of("no wave is waiting for approval; " + is(status));
+            case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> Optional.of(over(status));
+        };
+    }
+
+    private static Optional<String> rollback(RolloutStatus status) {
+        return switch (status) {
+            case RUNNING, WAITING_APPROVAL, PAUSED, FAILED -> Optional.empty();
+            case PENDING -> Optional.of("no agent has started yet; abort the rollout instead");
+            case ROLLING_BACK -> Optional.of("the rollout is already being rolled back");
+            case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED ->
+                    Optional.of(over(status) + "; revert the change in Git instead");
+        };
+    }
+
+    private static Optional<String> retry(RolloutView view, RolloutStatus status) {
+        return switch (status) {
+            case RUNNING, WAITING_APPROVAL, PAUSED, FAILED, COMPLETED -> again(view, 0);
+            // A version may have been chosen by a person, and then there is no commit to change.
+            case ABORTED ->
+                    view.rollout().change().kind() == RolloutKind.VERSION
+                            ? again(view, view.rollout().counts().of(TargetStatus.CANCELLED))
+                            : Optional.of(over(status));
+            case PENDING -> Optional.of("no agent has started yet");
+            case ROLLING_BACK -> Optional.of("the rollout is being rolled back");
+            case ROLLED_BACK, SUPERSEDED -> Optional.of(over(status));
+        };
+    }
+
+    private static Optional<String> again(RolloutView view, int aborted) {
+        TargetCounts counts = view.rollout().counts();
+        if (counts.of(TargetStatus.FAILED) + counts.of(TargetStatus.SKIPPED) + aborted == 0
+                && !CheckSteps.hasFailed(view.rollout())) {
+            return Optional.of("no agent failed or was skipped");
+        }
+        return view.surroundings().replaced()
+                ? Optional.of("the fleet has a newer rollout")
+                : Optional.empty();
+    }
+
+    private static String over(RolloutStatus status) {
+        return "the rollout has finished: " + words(status);
+    }
+
+    private static String is(RolloutStatus status) {
+        return "this one is " + words(status);
+    }
+
+    private static String words(RolloutStatus status) {
+        return status.text().replace('_', ' ');
+    }
+}

@@ -1,0 +1,206 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.CheckState;
+import dev.myriarch.delivery.rollout.CheckState.Standing;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.decision.CheckTexts;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent.CheckAnswered;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks the checks of a wave whose agents are through, and takes the answers. */
+final class CheckSteps {
+    /** An answer that is not there by then is lost, and somebody has to ask again. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private CheckSteps() {}
+
+    /** Before the first agent of a wave is changed. */
+    static void prepare(RolloutDraft draft) {
+        if (!declared(draft).isEmpty()) {
+            draft.change(new RolloutChange.NoteBefore(draft.currentWave()));
+        }
+    }
+
+    /**
+     * Whether nothing stands between the current wave, whose agents are through, and its end. Asks
+     * the checks that are due.
+     */
+    static boolean letPass(RolloutDraft draft) {
+        WaveDraft wave = draft.wave();
+        if (declared(draft).isEmpty() || !wave.isTried()) {
+            return true;
+        }
+        Instant now = draft.context().now();
+        if (wave.checks().isEmpty()) {
+            draft.setChecks(
+                    declared(draft).stream().map(check -> CheckState.begin(check, now)).toList());
+        }
+        for (CheckState check : wave.checks()) {
+            if (!check.isOpen()) {
+                continue;
+            }
+            if (!check.isDue(declared(draft, check.name()), now)) {
+                draft.wake(check.nextAt());
+            } else {
+                draft.effect(
+                        new Effect.AskCheck(
+                                draft.context().rollout().id(),
+                                draft.currentWave(),
+                                check.name(),
+                                check.nextAt()));
+                draft.wake(askedAgain(check.nextAt(), now));
+            }
+        }
+        return wave.checks().stream().allMatch(CheckState::isOver);
+    }
+
+    /** The same time whenever it is computed until then. */
+    private static Instant askedAgain(Instant due, Instant now) {
+        long rounds = Duration.between(due, now).dividedBy(PATIENCE) + 1;
+        return due.plus(PATIENCE.multipliedBy(rounds));
+    }
+
+    private static List<WaveCheck> declared(RolloutDraft draft) {
+        return declared(draft.context().policy(), draft.currentWave());
+    }
+
+    private static WaveCheck declared(RolloutDraft draft, String name) {
+        return declared(draft).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<WaveCheck> declared(PolicySnapshot policy, int wave) {
+        return policy.waves().get(wave).checks();
+    }
+
+    /** An answer that nobody waits for any more changes nothing: somebody else has asked too. */
+    static Decision decide(RolloutView view, CheckAnswered answer, Instant now) {
+        RolloutDraft draft = new RolloutDraft(view, now);
+        Optional<CheckState> asked = awaited(draft, answer);
+        if (asked.isEmpty()) {
+            return Decision.nothing(view.rollout().state().wakeAt(), "");
+        }
+        WaveCheck check = declared(draft, answer.check());
+        CheckState next =
+                asked.get().answered(check, answer.reply(), answer.before(), answer.query(), now);
+        replace(draft, next);
+        switch (next.standing()) {
+            case CHECKING, OVERRIDDEN -> {}
+            case PASSED ->
+                    event(draft, check, next, CheckTexts.PASSED, "info", CheckTexts.passed(next));
+            case FAILED -> {
+                String text = CheckTexts.failed(draft.wave().name(), next);
+                event(draft, check, next, CheckTexts.FAILED, "error", text);
+                draft.set(draft.currentWave(), WaveStatus.FAILED);
+                ForwardPass.stop(draft, text);
+            }
+        }
+        boolean isThrough = draft.wave().checks().stream().noneMatch(CheckState::isOpen);
+        draft.wake(isThrough ? now : next.isOpen() ? next.nextAt() : now);
+        return draft.decision();
+    }
+
+    private static Optional<CheckState> awaited(RolloutDraft draft, CheckAnswered answer) {
+        boolean isAtChecks =
+                draft.status() == RolloutStatus.RUNNING
+                        && !draft.context().surroundings().readOnly()
+                        && draft.currentWave() == answer.wave()
+                        && draft.wave().status() == WaveStatus.RUNNING
+                        && draft.waves().subList(0, answer.wave() + 1).stream()
+                                .allMatch(wave -> wave.open() == 0);
+        return draft.wave().checks().stream()
+                .filter(_ -> isAtChecks)
+                .filter(CheckState::isOpen)
+                .filter(check -> check.name().equals(answer.check()))
+                .filter(check -> check.nextAt().equals(answer.due()))
+                .findFirst();
+    }
+
+    private static void replace(RolloutDraft draft, CheckState next) {
+        draft.setChecks(
+                draft.wave().checks().stream()
+                        .map(each -> each.name().equals(next.name()) ? next : each)
+                        .toList());
+    }
+
+    private static void event(
+            RolloutDraft draft,
+            WaveCheck check,
+            CheckState state,
+            String type,
+            String severity,
+            String text) {
+        draft.event(
+                type,
+                severity,
+                Optional.of(draft.currentWave()),
+                Optional.empty(),
+                text,
+                CheckTexts.details(draft.context().rollout(), check, state));
+    }
+
+    /** Checks of the current wave that a rollout cannot pass without a person. */
+    static List<CheckState> stuck(Rollout rollout, PolicySnapshot policy) {
+        int current = rollout.state().currentWave();
+        List<CheckState> stuck = new ArrayList<>();
+        for (WaveCheck check : declared(policy, current)) {
+            rollout.waves().get(current).checks().stream()
+                    .filter(state -> state.name().equals(check.name()))
+                    .filter(state ->
+                            state.standing() == Standing.FAILED || state.isUnanswered(check))
+                    .forEach(stuck::add);
+        }
+        return stuck;
+    }
+
+    /**
+     * An operator goes on without them.
+     *
+     * @param reason may be empty
+     */
+    static void override(RolloutDraft draft, String reason) {
+        for (CheckState state : stuck(draft.context().rollout(), draft.context().policy())) {
+            CheckState next = state.overridden();
+            replace(draft, next);
+            declared(draft).stream()
+                    .filter(check -> check.name().equals(next.name()))
+                    .forEach(check ->
+                            event(
+                                    draft,
+                                    check,
+                                    next,
+                                    CheckTexts.OVERRIDDEN,
+                                    "warning",
+                                    CheckTexts.overridden(next, reason)));
+        }
+    }
+
+    /** The current wave gets another attempt, and its checks are asked from the beginning. */
+    static void reset(RolloutDraft draft) {
+        if (!draft.wave().checks().isEmpty()) {
+            draft.setChecks(List.of());
+        }
+        if (!declared(draft).isEmpty() && draft.wave().status() == WaveStatus.COMPLETED) {
+            draft.set(draft.currentWave(), WaveStatus.RUNNING);
+        }
+    }
+
+    static boolean hasFailed(Rollout rollout) {
+        return rollout.waves().get(rollout.state().currentWave()).checks().stream()
+                .anyMatch(check -> check.standing() == Standing.FAILED);
+    }
+}

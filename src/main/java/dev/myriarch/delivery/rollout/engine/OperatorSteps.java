@@ -1,0 +1,206 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetReason;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.decision.ConfigGate;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent.Requested;
+import dev.myriarch.delivery.rollout.decision.Retry;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What follows when an operator asks for something that {@link ActionRules} allows. */
+public final class OperatorSteps {
+    private OperatorSteps() {}
+
+    static Decision decide(RolloutView view, Requested request, Instant now) {
+        return decide(view, request, Retry.among(Stream.of(view)), now);
+    }
+
+    /**
+     * @param retry matters only to {@link OperatorAction#RETRY_FAILED}
+     */
+    static Decision decide(RolloutView view, Requested request, Retry retry, Instant now) {
+        Optional<String> refusal = ActionRules.refusal(view, request);
+        if (refusal.isPresent()) {
+            return Decision.nothing(view.rollout().state().wakeAt(), refusal.get());
+        }
+        RolloutDraft draft = new RolloutDraft(view, now).by(request.by());
+        if (goesOn(request.action()) && ConfigGate.isHeld(view.rollout())) {
+            draft.annotate(ConfigGate.ANNOTATION, decision(request, now));
+        }
+        switch (request.action()) {
+            case PAUSE ->
+                    draft.set(RolloutStatus.PAUSED, "paused", "info", text("paused", request));
+            case RESUME -> resume(draft, request);
+            case ABORT -> abort(draft, view, request);
+            case APPROVE -> approve(draft, request);
+            case ROLLBACK -> rollback(draft, view, request);
+            case OVERRIDE_FREEZE -> overrideFreeze(draft, request);
+            case RETRY_FAILED -> {
+                if (!retry(draft, retry, request)) {
+                    return Decision.nothing(
+                            view.rollout().state().wakeAt(),
+                            "this change no longer applies to any failed or skipped agent");
+                }
+            }
+        }
+        draft.wake(now);
+        return draft.decision();
+    }
+
+    /** Whether targets may start afterwards that may not now. */
+    static boolean goesOn(OperatorAction action) {
+        return action == OperatorAction.RESUME || action == OperatorAction.RETRY_FAILED;
+    }
+
+    /** Records the person who overrode a rule, to be stored with the rollout. */
+    private static Value.Mapping decision(Requested request, Instant now) {
+        Map<String, Value> entry = new LinkedHashMap<>();
+        entry.put("by", Value.of(request.by()));
+        entry.put("at", Value.of(now.toString()));
+        entry.put("reason", Value.of(request.reason()));
+        return new Value.Mapping(entry);
+    }
+
+    private static void overrideFreeze(RolloutDraft draft, Requested request) {
+        draft.annotate(DecisionContext.FREEZE_OVERRIDE, decision(request, draft.context().now()));
+        draft.event(
+                "freeze_overridden",
+                "warning",
+                Optional.empty(),
+                Optional.empty(),
+                text("freezes are overridden for this rollout", request));
+    }
+
+    private static String text(String done, Requested request) {
+        return request.reason().isBlank() ? done : done + ": " + request.reason();
+    }
+
+    private static void resume(RolloutDraft draft, Requested request) {
+        CheckSteps.override(draft, request.reason());
+        for (int index = 0; index < draft.waves().size(); index++) {
+            WaveDraft wave = draft.waves().get(index);
+            if (wave.newFailures() > 0) {
+                acknowledge(draft, index, wave.count(TargetStatus.FAILED));
+            }
+            reopen(draft, index);
+        }
+        UnprovenWaves.acknowledge(draft);
+        draft.set(RolloutStatus.RUNNING, "resumed", "info", text("resumed", request));
+    }
+
+    private static void acknowledge(RolloutDraft draft, int wave, int failures) {
+        int before = draft.context().rollout().waves().get(wave).acknowledgedFailures();
+        if (before != failures) {
+            draft.change(new RolloutChange.AcknowledgeFailures(wave, before, failures));
+        }
+    }
+
+    private static void reopen(RolloutDraft draft, int wave) {
+        if (draft.waves().get(wave).status() == WaveStatus.FAILED) {
+            draft.set(wave, WaveStatus.RUNNING);
+        }
+    }
+
+    private static void abort(RolloutDraft draft, RolloutView view, Requested request) {
+        cancelUpdates(view).ifPresent(draft::effect);
+        draft.change(
+                new RolloutChange.EndTargets(
+                        TargetStatus.OPEN, TargetStatus.CANCELLED, TargetReason.ABORTED.text()));
+        String text = text("aborted", request);
+        draft.set(RolloutStatus.ABORTED, "aborted", "warning", text);
+        draft.notify("rollout.aborted", text);
+    }
+
+    /** The executor is to leave those alone that it was asked to change; empty for none. */
+    public static Optional<Effect> cancelUpdates(RolloutView view) {
+        if (view.rollout().change().kind() == RolloutKind.CONFIG) {
+            return Optional.empty();
+        }
+        Map<Effect.Update, String> references = new HashMap<>();
+        for (TargetView each : view.targets()) {
+            RolloutTarget target = each.target();
+            // The leader that is calling the executor may die before the answer.
+            if (target.state().status().isRunning() || target.hasSlot()) {
+                references.putAll(ExecutorSteps.underWay(target));
+            }
+        }
+        return references.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Effect.CancelUpdates(view.rollout().id(), references));
+    }
+
+    private static void approve(RolloutDraft draft, Requested request) {
+        draft.change(new RolloutChange.ApproveWave(draft.currentWave(), request.by()));
+        CheckSteps.prepare(draft);
+        draft.set(
+                RolloutStatus.RUNNING,
+                "approved",
+                "info",
+                text("wave " + draft.wave().name() + " was approved", request));
+    }
+
+    /** Targets whose earlier rollback failed get another attempt. */
+    private static void rollback(RolloutDraft draft, RolloutView view, Requested request) {
+        for (TargetView each : view.targets()) {
+            RolloutTarget target = each.target();
+            if (RollbackRules.isLost(target)) {
+                // An executor does nothing twice that is asked for under the same name.
+                boolean needsName = draft.context().kind() == RolloutKind.VERSION;
+                draft.change(
+                        new RolloutChange.UpdateTarget(
+                                target.with(
+                                        needsName ? target.state().attempted() : target.state(),
+                                        Observations.planned(target.observations().before()))));
+            }
+        }
+        RollbackPass.begin(draft, text("rolled back", request));
+    }
+
+    /** False when there is none that still is to have what the rollout brings. */
+    private static boolean retry(RolloutDraft draft, Retry retry, Requested request) {
+        List<AgentId> again = retry.agents();
+        if (again.isEmpty() && !CheckSteps.hasFailed(draft.context().rollout())) {
+            return false;
+        }
+        CheckSteps.reset(draft);
+        UnprovenWaves.resetAcknowledged(draft);
+        draft.change(new RolloutChange.RetryTargets(again, draft.context().now()));
+        for (int index = 0; index < draft.waves().size(); index++) {
+            // Not the count of the wave: the operator has not seen what failed after the reading.
+            acknowledge(draft, index, retry.stillFailed().getOrDefault(index, 0));
+            reopen(draft, index);
+        }
+        draft.set(
+                RolloutStatus.RUNNING,
+                "retried",
+                "info",
+                text(
+                        again.isEmpty() ? "rerunning the wave's checks" : another(again.size()),
+                        request));
+        return true;
+    }
+
+    private static String another(int agents) {
+        return agents == 1 ? "retrying 1 agent" : "retrying " + agents + " agents";
+    }
+}

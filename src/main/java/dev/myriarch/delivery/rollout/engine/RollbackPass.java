@@ -1,0 +1,183 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.RolloutTarget.State;
+import dev.myriarch.delivery.rollout.TargetReason;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.Effect.Update;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.delivery.rollout.decision.UnloadedTargetSummary;
+import dev.myriarch.delivery.rollout.decision.Verdict;
+import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
+import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One tick of a rollout that is rolling back: every target that was started gets its previous
+ * configuration or version.
+ */
+public final class RollbackPass {
+    private RollbackPass() {}
+
+    /** From now on each tick goes on with it. */
+    static void begin(RolloutDraft draft, String text) {
+        ExecutorSteps.cancelAsked(draft);
+        includeMerging(draft);
+        draft.change(
+                new RolloutChange.EndTargets(
+                        EnumSet.of(TargetStatus.PENDING, TargetStatus.WAITING_WINDOW),
+                        TargetStatus.CANCELLED,
+                        TargetReason.ROLLBACK.text()));
+        draft.set(RolloutStatus.ROLLING_BACK, "rolling_back", "warning", text);
+        draft.notify("rollout.rolling_back", text);
+        draft.wake(draft.context().now());
+    }
+
+    /**
+     * A request may have been merged since the last look, and a paused rollout does not look at
+     * all. Its targets count as started, so the executor checks their files.
+     */
+    private static void includeMerging(RolloutDraft draft) {
+        DecisionContext context = draft.context();
+        for (TargetView each : context.targets()) {
+            RolloutTarget target = each.target();
+            if (TargetStarter.isWaiting(target) && StartRules.isMerging(target)) {
+                draft.update(
+                        each,
+                        target.with(
+                                target.state().started(context.now(), Optional.empty()),
+                                target.observations().notBegun()));
+            }
+        }
+    }
+
+    static Decision decide(RolloutView view, UnloadedTargetSummary unloaded, Instant now) {
+        RolloutDraft draft = new RolloutDraft(view, now);
+        draft.besides(unloaded);
+        List<Update> updates = new ArrayList<>();
+        int open = unloaded.open();
+        int lost = unloaded.lost();
+        for (TargetView each : view.targets()) {
+            RolloutTarget target = each.target();
+            if (RollbackRules.isDue(target)) {
+                target = startRollback(draft, each, updates);
+            } else if (RollbackRules.isRollingBack(target)) {
+                target = watch(draft, each);
+            }
+            open += RollbackRules.isDue(target) || RollbackRules.isRollingBack(target) ? 1 : 0;
+            lost += RollbackRules.isLost(target) ? 1 : 0;
+        }
+        if (!updates.isEmpty()) {
+            draft.effect(
+                    new Effect.StartUpdates(view.rollout().id(), draft.currentWave(), updates));
+        }
+        if (open == 0) {
+            end(draft, lost);
+        }
+        return draft.decision();
+    }
+
+    private static void end(RolloutDraft draft, int lost) {
+        if (lost == 0) {
+            String text = "all agents were rolled back";
+            draft.set(RolloutStatus.ROLLED_BACK, "rolled_back", "info", text);
+            draft.notify("rollout.rolled_back", text);
+        } else {
+            String text = lost + " agents could not be rolled back";
+            draft.set(RolloutStatus.FAILED, "failed", "error", text);
+            draft.notify("rollout.failed", text);
+        }
+    }
+
+    /** The target as it is then; the same one while it cannot be rolled back yet. */
+    private static RolloutTarget startRollback(
+            RolloutDraft draft, TargetView view, List<Update> updates) {
+        DecisionContext context = draft.context();
+        RolloutTarget target = view.target();
+        Becomes next =
+                DepartedAgentRules.of(context, view, TargetStatus.SKIPPED)
+                        .map(Becomes.class::cast)
+                        .orElseGet(() -> rollingBack(context, target, view.agent().orElseThrow()));
+        TargetStatus status = next.state().status();
+        if (status == TargetStatus.SKIPPED || status == TargetStatus.CANCELLED) {
+            return updated(draft, view, next);
+        }
+        if (context.surroundings().executorBusy()) {
+            return target;
+        }
+        if (context.kind() == RolloutKind.VERSION) {
+            target.observations()
+                    .pausedUntil(context.now())
+                    .ifPresentOrElse(
+                            draft::wake, () -> updates.add(ExecutorSteps.next(target, true)));
+            return target;
+        }
+        draft.offer(view.agent().orElseThrow(), target.refs().from());
+        draft.wake(context.now().plus(context.policy().timing().applyTimeout()));
+        return updated(draft, view, next);
+    }
+
+    /** What becomes of a target that is sent back now. */
+    private static Becomes rollingBack(
+            DecisionContext context, RolloutTarget target, AgentView agent) {
+        State state = target.state();
+        String from = target.refs().from();
+        if (context.kind() == RolloutKind.CONFIG
+                && TargetRefMatcher.has(context.kind(), agent, from)) {
+            // It never got to what it was offered, and must not be offered that any more.
+            return new Becomes(
+                    state.ended(TargetStatus.ROLLED_BACK, "", state.message(), context.now()),
+                    target.observations().returningSince(context.now()));
+        }
+        // After a change back in Git, both may be the same.
+        return from.isEmpty() || from.equals(target.refs().to())
+                ? new Becomes(
+                        state.ended(
+                                TargetStatus.SKIPPED,
+                                TargetReason.NOTHING_BEFORE.text(),
+                                "the agent has nothing to roll back to, so it stays as it is",
+                                context.now()),
+                        target.observations())
+                : new Becomes(
+                        state.returning(), target.observations().returningSince(context.now()));
+    }
+
+    private static RolloutTarget watch(RolloutDraft draft, TargetView view) {
+        DecisionContext context = draft.context();
+        RolloutTarget target = view.target();
+        return switch (judge(context, view)) {
+            case Hold hold -> {
+                draft.wake(hold.until());
+                yield target;
+            }
+            case Becomes next -> updated(draft, view, next);
+            case Verdict.Ready _ -> target;
+        };
+    }
+
+    /** The rules for a target that was sent back. */
+    public static Verdict judge(DecisionContext context, TargetView view) {
+        return DepartedAgentRules.of(context, view, TargetStatus.SKIPPED)
+                .orElseGet(() ->
+                        RollbackRules.judge(context, view.target(), view.agent().orElseThrow()));
+    }
+
+    private static RolloutTarget updated(RolloutDraft draft, TargetView view, Becomes next) {
+        RolloutTarget after = view.target().with(next.state(), next.observations());
+        draft.update(view, after);
+        return after;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetReason;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.decision.Verdict;
+import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Decides whether a target still has to be rolled back, and whether its rollback has succeeded or
+ * failed.
+ */
+public final class RollbackRules {
+    private RollbackRules() {}
+
+    /** Whether the target still has to be rolled back. */
+    public static boolean isDue(RolloutTarget target) {
+        boolean wasStarted =
+                TargetStatus.STARTED.contains(target.state().status())
+                        || target.wasUnhealthyBefore();
+        return target.state().startedAt().isPresent()
+                && wasStarted
+                && target.observations().returningSince().isEmpty();
+    }
+
+    /** Whether its rollback has started and not finished. */
+    public static boolean isRollingBack(RolloutTarget target) {
+        return target.state().status() == TargetStatus.IN_PROGRESS
+                && target.observations().returningSince().isPresent();
+    }
+
+    /** Whether its rollback has failed. */
+    public static boolean isLost(RolloutTarget target) {
+        return target.state().status() == TargetStatus.FAILED
+                && target.observations().returningSince().isPresent();
+    }
+
+    static Verdict judge(DecisionContext context, RolloutTarget target, AgentView agent) {
+        String from = target.refs().from();
+        Instant since = target.observations().returningSince().orElse(context.now());
+        Optional<String> refusal = TargetRefMatcher.refusal(context.kind(), agent, from, since);
+        if (refusal.isPresent()) {
+            return failed(
+                    context,
+                    target,
+                    ApplyRules.refusal(context).text(),
+                    ApplyRules.withError("the agent could not roll back", refusal.get()));
+        }
+        if (TargetRefMatcher.has(context.kind(), agent, from)) {
+            return ended(context, target, TargetStatus.ROLLED_BACK, "", target.state().message());
+        }
+        Instant until = ApplyRules.deadline(context, agent, since);
+        if (context.now().isBefore(until)) {
+            return ApplyRules.hold(context, agent, since, until);
+        }
+        if (context.kind() == RolloutKind.CONFIG && !agent.link().online()) {
+            // It is offered nothing else any more, so it cannot miss it.
+            return ended(
+                    context,
+                    target,
+                    TargetStatus.ROLLED_BACK,
+                    TargetReason.OFFLINE.text(),
+                    "the agent will get its previous configuration when it reconnects");
+        }
+        return failed(
+                context,
+                target,
+                TargetReason.APPLY_TIMEOUT.text(),
+                "the agent did not roll back in time" + ApplyRules.updaterDisagrees(agent, from));
+    }
+
+    /** Both errors matter: why it had to roll back, and why it could not. */
+    static Becomes failed(
+            DecisionContext context, RolloutTarget target, String reason, String message) {
+        String before = target.state().message();
+        String both = before.isEmpty() ? message : message + "; before that: " + before;
+        return target.observations().before().isFaulty()
+                ? ended(
+                        context,
+                        target,
+                        TargetStatus.SKIPPED,
+                        TargetReason.UNHEALTHY_BEFORE.text(),
+                        both)
+                : ended(context, target, TargetStatus.FAILED, reason, both);
+    }
+
+    private static Becomes ended(
+            DecisionContext context,
+            RolloutTarget target,
+            TargetStatus end,
+            String reason,
+            String message) {
+        return new Becomes(
+                target.state().ended(end, reason, message, context.now()), target.observations());
+    }
+}

@@ -1,0 +1,72 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.lib.base.Value;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Enforces separation of duties: if the policy requires it, the approver must not be the change's
+ * author. An approver who cannot be distinguished from the author is rejected.
+ */
+public final class SeparateApproverRule {
+    /**
+     * Annotation of a rollout of commits: the e-mail addresses of their authors, each in a line.
+     */
+    private static final String AUTHOR = "authorEmail";
+
+    /** How references of people begin. */
+    private static final String USER = "user:";
+
+    private SeparateApproverRule() {}
+
+    public static Value.Mapping annotations(Optional<String> authorEmails) {
+        return Value.ofTexts(authorEmails.map(emails -> Map.of(AUTHOR, emails)).orElse(Map.of()));
+    }
+
+    /** Why the person may not approve; empty when they may. */
+    static Optional<String> refusal(RolloutView view, Person person) {
+        Rollout.Request request = view.rollout().request();
+        if (!view.policy().gates().differentPerson()) {
+            return Optional.empty();
+        }
+        if (request.origin() == RolloutOrigin.UI) {
+            return refusal(request.createdBy(), person.reference());
+        }
+        if (!(view.rollout().annotations().entries().get(AUTHOR)
+                instanceof Value.Text(String authors))) {
+            return Optional.of(
+                    "the policy requires someone other than the author, but the author is unknown: the commit,"
+                            + " or one synced with it, has no email address");
+        }
+        if (person.email().isEmpty()) {
+            return Optional.of(
+                    "the policy requires someone other than the author, and you are signed in without a verified"
+                            + " email address");
+        }
+        return authors.lines().anyMatch(person.email().get()::equalsIgnoreCase)
+                ? Optional.of(
+                        "you wrote the commit, or one synced with it, so the policy requires another person")
+                : Optional.empty();
+    }
+
+    /** Of a version that somebody chose. A token may be of the very person on the other side. */
+    private static Optional<String> refusal(String chosenBy, String approver) {
+        if (chosenBy.equals(approver)) {
+            return Optional.of("you chose the version, so the policy requires another person");
+        }
+        if (!approver.startsWith(USER)) {
+            return Optional.of(
+                    "the policy requires another person to approve the version, and a token does not identify a"
+                            + " person: sign in");
+        }
+        return chosenBy.startsWith(USER)
+                ? Optional.empty()
+                : Optional.of(
+                        "the policy requires another person to approve the version, but it was chosen with a token:"
+                                + " sign in and choose it again");
+    }
+}

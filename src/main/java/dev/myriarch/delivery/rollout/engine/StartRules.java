@@ -1,0 +1,140 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetReason;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.Waiting.Code;
+import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.delivery.rollout.decision.UpdaterView;
+import dev.myriarch.delivery.rollout.decision.Verdict;
+import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
+import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
+import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** When a target may start, apart from how many change at the same time. */
+final class StartRules {
+    private static final Verdict READY = new Verdict.Ready();
+
+    /** A rollout gets no news when a target of the other rollout ends, so it looks this often. */
+    private static final int LOOK_SECONDS = 10;
+
+    private StartRules() {}
+
+    /**
+     * @param waveStart when its wave began
+     */
+    static Verdict judge(DecisionContext context, Instant waveStart, TargetView view) {
+        RolloutTarget target = view.target();
+        AgentView agent = view.agent().orElseThrow();
+        if (context.kind() == RolloutKind.CONFIG
+                && !TargetRefMatcher.is(agent.wanted().assigned(), target.refs().to())) {
+            return Hold.open(Code.OUTDATED, waveStart);
+        }
+        if (context.kind() == RolloutKind.CONFIG && hasRefused(target, agent)) {
+            return ApplyRules.refused(context, target, TargetRefMatcher.configError(agent));
+        }
+        Instant since = target.observations().waitingSince().orElse(waveStart);
+        if (isMerging(target)) {
+            // Whoever merges decides about the time, and a collector is away while it is replaced.
+            Instant again = target.observations().asked().orElse(context.now());
+            return context.now().isBefore(again) ? new Hold(Code.MERGE, since, again) : READY;
+        }
+        // A target that holds up the other rollout never waits for it, so there is no deadlock.
+        boolean givesWay = view.isBusyElsewhere(context.now()) && !target.hasSlot();
+        // The restart for an update is no reason to skip the agent.
+        if (!agent.link().online() && !givesWay) {
+            return offline(context, target, agent);
+        }
+        StartTime time = context.startTime(agent.place().timezone());
+        if (time.obstacle().isPresent()) {
+            return new Hold(time.obstacle().get(), since, time.next().orElse(Verdict.NEVER));
+        }
+        if (givesWay) {
+            return new Hold(Code.OTHER_ROLLOUT, since, nextLook(context.now()));
+        }
+        return context.needsUpdater() ? updater(context, since, target, agent) : READY;
+    }
+
+    /** At fixed times: a wake-up time that moved with every tick would be written by every tick. */
+    private static Instant nextLook(Instant now) {
+        return Instant.ofEpochSecond((now.getEpochSecond() / LOOK_SECONDS + 1) * LOOK_SECONDS);
+    }
+
+    /** A request is open that changes its version. */
+    static boolean isMerging(RolloutTarget target) {
+        return target.state().reason().equals(Code.MERGE.text());
+    }
+
+    /** It got the configuration on another way, and nobody asked for another attempt since. */
+    private static boolean hasRefused(RolloutTarget target, AgentView agent) {
+        Instant since = target.observations().waitingSince().orElse(Instant.MIN);
+        return TargetRefMatcher.is(agent.wanted().failed(), target.refs().to())
+                && agent.running().config().filter(told -> told.at().isAfter(since)).isPresent();
+    }
+
+    /**
+     * The grace period runs from when the agent left. If the server ended the connection, it runs
+     * from the creation of the rollout at the earliest: the server may have been down until then.
+     */
+    private static Verdict offline(DecisionContext context, RolloutTarget target, AgentView agent) {
+        Duration grace = context.policy().timing().offlineGracePeriod();
+        boolean byServer = agent.link().isLostByServer();
+        Instant back = context.reconnectUntil(agent);
+        Instant until = agent.link().since().plus(grace);
+        if (byServer) {
+            Instant created = context.rollout().request().createdAt();
+            until = Collections.max(List.of(until, back, created.plus(grace)));
+        }
+        if (context.now().isBefore(until)) {
+            boolean mayReturn = byServer && context.now().isBefore(back);
+            return new Hold(mayReturn ? Code.RECONNECT : Code.OFFLINE, agent.link().since(), until);
+        }
+        return ended(
+                context,
+                target,
+                TargetStatus.SKIPPED,
+                TargetReason.OFFLINE,
+                "the agent was offline; it will get the change when it reconnects");
+    }
+
+    private static Verdict updater(
+            DecisionContext context, Instant since, RolloutTarget target, AgentView agent) {
+        Instant graceEnd = since.plus(context.policy().timing().offlineGracePeriod());
+        Optional<UpdaterView> updater = agent.updater();
+        if (updater.filter(UpdaterView::online).isPresent()) {
+            return READY;
+        }
+        if (context.now().isBefore(graceEnd)) {
+            Code code = updater.isPresent() ? Code.UPDATER_OFFLINE : Code.NO_UPDATER;
+            return new Hold(code, since, graceEnd);
+        }
+        return ended(
+                context,
+                target,
+                TargetStatus.FAILED,
+                TargetReason.UPDATER,
+                updater.isPresent()
+                        ? "the host's updater is not connected"
+                        : "no updater is linked to the collector");
+    }
+
+    private static Becomes ended(
+            DecisionContext context,
+            RolloutTarget target,
+            TargetStatus end,
+            TargetReason reason,
+            String text) {
+        return new Becomes(
+                target.state().ended(end, reason.text(), text, context.now()),
+                target.observations());
+    }
+}

@@ -1,0 +1,197 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.Waiting.Code;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.delivery.rollout.decision.Verdict;
+import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.delivery.rollout.policy.Zones;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Says a wait in words. */
+final class WaitingTexts {
+    private static final DateTimeFormatter LOCAL =
+            DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
+
+    private WaitingTexts() {}
+
+    static Waiting target(DecisionContext context, TargetView view, Hold hold) {
+        boolean isStarted = view.target().state().status().isRunning();
+        boolean isOpen =
+                hold.until().equals(Verdict.NEVER)
+                        || hold.code() == Code.MERGE
+                        || hold.code() == Code.OTHER_ROLLOUT;
+        Optional<Instant> until = isOpen ? Optional.empty() : Optional.of(hold.until());
+        return new Waiting(
+                hold.code(),
+                text(context, view, hold.code()),
+                hold.since(),
+                until,
+                next(context, view, hold, isStarted));
+    }
+
+    private static String text(DecisionContext context, TargetView view, Code code) {
+        PolicySnapshot policy = context.policy();
+        return switch (code) {
+            case APPROVAL -> "the wave needs approval";
+            case WINDOW -> "no maintenance window is open for the host";
+            case FREEZE -> "changes are frozen: " + freeze(context, view);
+            case OFFLINE -> "the agent is not connected";
+            case CONCURRENCY ->
+                    "the policy allows %d agents to change at once"
+                            .formatted(policy.maxConcurrent());
+            case SITE_LIMIT ->
+                    "the policy allows %d agents per site to change at once"
+                            .formatted(policy.gates().siteLimit().map(SiteLimit::limit).orElse(0));
+            case OTHER_ROLLOUT ->
+                    switch (context.kind()) {
+                        case CONFIG -> "the fleet's version rollout is changing the agent";
+                        case VERSION -> "the fleet's configuration rollout is changing the agent";
+                    };
+            case APPLYING ->
+                    switch (context.kind()) {
+                        case CONFIG -> "the agent has not confirmed the offer yet";
+                        case VERSION ->
+                                "the agent has not reported the new version yet"
+                                        + updaterDisagrees(view);
+                    };
+            case HEALTH_WAIT -> "the agent has to stay healthy for a while";
+            case RUNNING_PROOF -> "the agent is not running the offered configuration yet";
+            case RECONNECT ->
+                    view.agent().filter(agent -> agent.link().isLostByServer()).isPresent()
+                            ? "the server closed the connection and the agent has not reconnected yet"
+                            : "the connection ended and the agent has not reconnected yet";
+            case ARTIFACT -> reason(view, "the package is being fetched");
+            case EXECUTOR -> reason(view, "the executor has not responded yet");
+            case MERGE -> reason(view, "a merge request is open");
+            case UPDATER_OFFLINE -> "the host's updater is not connected";
+            case NO_UPDATER -> "no updater is linked to the collector";
+            case WAVE -> "earlier waves have not finished";
+            case CHECK -> "the wave's checks have not passed yet";
+            case OPERATOR -> "the rollout is stopped";
+            case OUTDATED -> "Git now has a newer configuration for the agent";
+            case LEADER -> "there is no leader";
+            case READ_ONLY -> "an administrator has stopped all changes";
+        };
+    }
+
+    private static String updaterDisagrees(TargetView view) {
+        RolloutTarget target = view.target();
+        String wanted =
+                RollbackRules.isRollingBack(target) ? target.refs().from() : target.refs().to();
+        return view.agent().map(agent -> ApplyRules.updaterDisagrees(agent, wanted)).orElse("");
+    }
+
+    private static String reason(TargetView view, String otherwise) {
+        String message = view.target().lastAnswer();
+        return message.isEmpty() ? otherwise : message;
+    }
+
+    private static String next(
+            DecisionContext context, TargetView view, Hold hold, boolean isStarted) {
+        return switch (hold.code()) {
+            case APPROVAL -> "an operator approves the wave";
+            case WINDOW, FREEZE -> opens(context, view, hold.until());
+            case OFFLINE, RECONNECT ->
+                    isStarted
+                            ? "it connects, or the target fails"
+                            : "it connects, or the target is skipped";
+            case CONCURRENCY, SITE_LIMIT -> "an agent in progress finishes";
+            case OTHER_ROLLOUT -> "the agent finishes in that rollout";
+            case APPLYING -> "it confirms, or the target fails";
+            case HEALTH_WAIT, RUNNING_PROOF -> "the agent passes or fails the health wait";
+            case ARTIFACT, EXECUTOR -> "the executor starts the update";
+            case MERGE -> "somebody merges it, or closes it, which fails the target";
+            case UPDATER_OFFLINE, NO_UPDATER -> "the updater connects, or the target fails";
+            case WAVE -> "every agent in those waves finishes";
+            case CHECK -> "they pass, or the wave fails";
+            case OPERATOR -> "an operator resumes, retries, rolls back or aborts";
+            case OUTDATED -> "a new rollout replaces this one";
+            case LEADER -> "a replica becomes leader, usually within seconds";
+            case READ_ONLY -> "an administrator allows changes again";
+        };
+    }
+
+    private static String freeze(DecisionContext context, TargetView view) {
+        return context.startTime(timezone(view)).freeze();
+    }
+
+    private static String timezone(TargetView view) {
+        return view.agent().map(agent -> agent.place().timezone()).orElse("");
+    }
+
+    private static String opens(DecisionContext context, TargetView view, Instant at) {
+        if (at.equals(Verdict.NEVER)) {
+            return "there is no upcoming window";
+        }
+        ZoneId zone = Zones.of(timezone(view), context.policy().windows().defaultTimezone());
+        return "it may start on " + LOCAL.format(at.atZone(zone)) + " " + zone;
+    }
+
+    static Waiting leader(Rollout.State state) {
+        return rollout(
+                Code.LEADER,
+                state,
+                "there is no leader, so rollouts are on hold",
+                "a replica becomes leader, usually within seconds");
+    }
+
+    static Waiting readOnly(Rollout.State state) {
+        return rollout(
+                Code.READ_ONLY,
+                state,
+                "an administrator has stopped all changes",
+                "an administrator allows changes again");
+    }
+
+    static Waiting operator(Rollout.State state) {
+        return rollout(
+                Code.OPERATOR,
+                state,
+                state.reason(),
+                state.status() == RolloutStatus.FAILED
+                        ? "an operator retries, rolls back or aborts"
+                        : "an operator resumes, retries, rolls back or aborts");
+    }
+
+    private static Waiting rollout(Code code, Rollout.State state, String text, String next) {
+        return new Waiting(code, text, state.updatedAt(), Optional.empty(), next);
+    }
+
+    static Waiting laterWave(Rollout rollout) {
+        return new Waiting(
+                Code.WAVE,
+                "wave %s has not finished".formatted(current(rollout).name()),
+                rollout.request().createdAt(),
+                Optional.empty(),
+                "every agent in the earlier waves finishes");
+    }
+
+    private static Rollout.Wave current(Rollout rollout) {
+        return rollout.waves().get(rollout.state().currentWave());
+    }
+
+    static Waiting approval(Rollout rollout, int wave) {
+        Instant since =
+                rollout.waves().subList(0, wave).stream()
+                        .flatMap(each -> each.finishedAt().stream())
+                        .max(Instant::compareTo)
+                        .orElse(rollout.request().createdAt());
+        return new Waiting(
+                Code.APPROVAL,
+                "wave %s needs approval".formatted(rollout.waves().get(wave).name()),
+                since,
+                Optional.empty(),
+                "someone with the rollouts:operate permission approves it");
+    }
+}

@@ -1,0 +1,185 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.CheckState;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.lib.base.Plural;
+import java.util.Optional;
+
+/** From wave to wave: the next one begins when nothing is open in those before it. */
+public final class WaveSteps {
+    private WaveSteps() {}
+
+    static void advance(RolloutDraft draft) {
+        while (draft.status().isLive() && !isBusyBefore(draft) && step(draft)) {
+            // Waves without targets are passed in one go.
+        }
+        if (draft.status() == RolloutStatus.WAITING_APPROVAL && isBusyBefore(draft)) {
+            run(draft);
+        }
+    }
+
+    /** Whether the current wave is over, or nothing stands before its approval any more. */
+    static boolean isDue(RolloutDraft draft) {
+        WaveDraft wave = draft.wave();
+        boolean isOver = wave.open() == 0 && wave.checks().stream().noneMatch(CheckState::isOpen);
+        return !isBusyBefore(draft) && (isOver || (!wave.hasBegun() && !awaitsAgent(draft)));
+    }
+
+    /**
+     * Whether the current wave needs an approval only because the previous one had no success. It
+     * asks for it when one of its agents is connected. Until then it skips those whose grace period
+     * ends, so the rollout of a fleet that is entirely offline completes.
+     */
+    public static boolean awaitsAgent(RolloutDraft draft) {
+        return draft.wave().status() == WaveStatus.PENDING
+                && !draft.wave().requiresApproval()
+                && passed(draft).isEmpty()
+                && UnprovenWaves.previous(draft).isPresent()
+                && !isBusyBefore(draft);
+    }
+
+    private static boolean seesConnectedAgent(RolloutDraft draft) {
+        return draft.context().targets().stream()
+                .filter(each -> each.target().wave() == draft.currentWave())
+                .anyMatch(each ->
+                        TargetStarter.isWaiting(each.target()) && TargetStarter.isConnected(each));
+    }
+
+    /** Targets of earlier waves may have got another attempt. */
+    private static boolean isBusyBefore(RolloutDraft draft) {
+        return draft.waves().subList(0, draft.currentWave()).stream()
+                .anyMatch(wave -> wave.open() > 0);
+    }
+
+    /** False when there is nothing to do before something happens. */
+    private static boolean step(RolloutDraft draft) {
+        WaveDraft wave = draft.wave();
+        return switch (wave.status()) {
+            case PENDING -> begin(draft, wave);
+            case WAITING_APPROVAL -> {
+                await(draft, wave);
+                yield false;
+            }
+            case RUNNING, FAILED -> {
+                if (wave.open() > 0) {
+                    run(draft);
+                    yield false;
+                }
+                if (!CheckSteps.letPass(draft)) {
+                    run(draft);
+                    yield false;
+                }
+                draft.set(draft.currentWave(), WaveStatus.COMPLETED);
+                event(draft, "wave_completed", "wave " + wave.name() + " finished");
+                yield next(draft);
+            }
+            case COMPLETED, SKIPPED -> {
+                if (wave.open() > 0) {
+                    run(draft);
+                    yield false;
+                }
+                yield next(draft);
+            }
+        };
+    }
+
+    private static boolean begin(RolloutDraft draft, WaveDraft wave) {
+        if (wave.total() == 0) {
+            draft.set(draft.currentWave(), WaveStatus.SKIPPED);
+            return next(draft);
+        }
+        if (wave.open() == 0) {
+            // It ends as a wave that has run, so that its skipped targets can be retried.
+            draft.set(draft.currentWave(), WaveStatus.RUNNING);
+            CheckSteps.prepare(draft);
+            return true;
+        }
+        if (awaitsAgent(draft) && !seesConnectedAgent(draft)) {
+            run(draft);
+            return false;
+        }
+        if (wave.requiresApproval()
+                || passed(draft).isPresent()
+                || UnprovenWaves.previous(draft).isPresent()) {
+            draft.set(draft.currentWave(), WaveStatus.WAITING_APPROVAL);
+            draft.notify(
+                    "rollout.waiting_approval",
+                    "wave %s with %s needs approval%s"
+                            .formatted(
+                                    wave.name(), Plural.of(wave.open(), "agent"), because(draft)));
+            return true;
+        }
+        draft.set(draft.currentWave(), WaveStatus.RUNNING);
+        CheckSteps.prepare(draft);
+        event(draft, "wave_started", "wave " + wave.name() + " started");
+        run(draft);
+        return false;
+    }
+
+    private static void await(RolloutDraft draft, WaveDraft wave) {
+        if (draft.status() != RolloutStatus.WAITING_APPROVAL) {
+            draft.set(
+                    RolloutStatus.WAITING_APPROVAL,
+                    "waiting_approval",
+                    "info",
+                    "wave %s needs approval%s".formatted(wave.name(), because(draft)));
+        }
+    }
+
+    /**
+     * The wave directly before this one that needs an approval and was passed without agents, as
+     * happens in small fleets. The approval is then due here: nobody else was asked.
+     */
+    private static Optional<String> passed(RolloutDraft draft) {
+        for (int index = draft.currentWave() - 1; index >= 0; index--) {
+            WaveDraft wave = draft.waves().get(index);
+            if (wave.status() != WaveStatus.SKIPPED) {
+                return Optional.empty();
+            }
+            if (wave.requiresApproval()) {
+                return Optional.of(wave.name());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String because(RolloutDraft draft) {
+        return UnprovenWaves.previous(draft)
+                .map(name -> ": no agent in wave " + name + " succeeded")
+                .or(() ->
+                        passed(draft)
+                                .map(name ->
+                                        ": wave " + name + " requires approval but has no agents"))
+                .orElse("");
+    }
+
+    private static void run(RolloutDraft draft) {
+        if (draft.status() != RolloutStatus.RUNNING) {
+            draft.set(RolloutStatus.RUNNING, "running", "info", "targets of a wave are under way");
+        }
+    }
+
+    private static boolean next(RolloutDraft draft) {
+        if (draft.currentWave() + 1 < draft.waves().size()) {
+            draft.nextWave();
+            return true;
+        }
+        if (UnprovenWaves.pauseInsteadOfCompleting(draft)) {
+            return false;
+        }
+        // An earlier wave that an operator has resumed is running again.
+        for (int index = 0; index < draft.currentWave(); index++) {
+            if (draft.waves().get(index).status() == WaveStatus.RUNNING) {
+                draft.set(index, WaveStatus.COMPLETED);
+            }
+        }
+        draft.set(RolloutStatus.COMPLETED, "completed", "info", "all waves finished");
+        draft.notify("rollout.completed", "all waves finished");
+        return false;
+    }
+
+    private static void event(RolloutDraft draft, String type, String text) {
+        draft.event(type, "info", Optional.of(draft.currentWave()), Optional.empty(), text);
+    }
+}

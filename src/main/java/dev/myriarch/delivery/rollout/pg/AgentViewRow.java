@@ -1,0 +1,152 @@
+package dev.myriarch.delivery.rollout.pg;
+
+import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.UpdaterView;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.agent.ConfigProof;
+import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Parameters;
+import dev.myriarch.lib.db.Row;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.RemoteConfigStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads from the table of agents, here named {@code a}, what the engine has to know of each. */
+final class AgentViewRow {
+    private static final String LABELS = "labels.";
+
+    /** Time zone and site; the first columns with parameters. */
+    static final String PLACE =
+            """
+            COALESCE(a.identifying ->> ?::text, a.non_identifying ->> ?::text, a.labels ->> ?::text, '') AS a_timezone,
+            COALESCE(a.identifying ->> ?::text, a.non_identifying ->> ?::text, a.labels ->> ?::text, '') AS a_site\
+            """;
+
+    /**
+     * Every column that {@link #read} needs. A stored comparison counts only while its two
+     * configurations are still the offered and the effective one.
+     */
+    static final String COLUMNS =
+            """
+            a.id AS a_id, a.fleet_name AS a_fleet, a.online AS a_online,
+            COALESCE(CASE WHEN a.online THEN a.connected_at ELSE a.disconnected_at END, a.created_at)
+              AS a_link_since,
+            CASE WHEN NOT a.online THEN a.disconnect_cause END AS a_link_cause,
+            a.assigned_config_hash AS a_assigned, a.desired_config_hash AS a_desired,
+            a.failed_config_hash AS a_failed, a.assignment_error AS a_error, a.version AS a_version,
+            a.remote_config_hash AS a_config, a.remote_config_status AS a_config_status,
+            a.remote_config_error AS a_config_error, a.remote_config_at AS a_config_at,
+            a.healthy AS a_healthy, a.health ->> 'status' AS a_health_status,
+            a.health ->> 'lastError' AS a_health_error, a.health_at AS a_health_at,
+            a.fault_cause AS a_fault_cause, a.fault_at AS a_fault_at,
+            CASE WHEN a.failed_config_hash IS NULL THEN '' ELSE a.failed_config_error END AS a_rejection,
+            a.long_gap_ended_at AS a_long_gap_ended_at, a.process_changed_at AS a_process_changed_at,
+            CASE WHEN a.config_proof_offer = a.desired_config_hash
+              AND a.config_proof_report = a.effective_config_hash THEN a.config_proof END AS a_proof,
+            CASE WHEN a.config_proof = 'differs' THEN a.config_proof_paths::text END AS a_proof_paths,
+            """
+                    + PLACE;
+
+    private AgentViewRow() {}
+
+    /** The parameters of {@link #COLUMNS}: the attributes that the policy asks for. */
+    static Parameters bind(Parameters parameters, PolicySnapshot policy) {
+        attribute(parameters, policy.windows().timezoneAttribute());
+        return attribute(parameters, policy.siteAttribute());
+    }
+
+    /** The prefix of labels belongs to the server, so no agent can report one. */
+    static Parameters attribute(Parameters parameters, String key) {
+        boolean isLabel = key.startsWith(LABELS);
+        return parameters
+                .text(isLabel ? null : key)
+                .text(isLabel ? null : key)
+                .text(isLabel ? key.substring(LABELS.length()) : null);
+    }
+
+    static Optional<AgentView> read(Row row, Optional<UpdaterView> updater) {
+        return row.optionalUuid("a_id").map(id -> read(new AgentId(id), row, updater));
+    }
+
+    private static AgentView read(AgentId id, Row row, Optional<UpdaterView> updater) {
+        return new AgentView(
+                id,
+                row.optionalText("a_fleet"),
+                new AgentView.Link(
+                        row.bool("a_online"),
+                        row.instant("a_link_since"),
+                        row.optionalText("a_link_cause").map(DisconnectCause::of)),
+                new AgentView.Wanted(
+                        hash(row, "a_assigned"),
+                        hash(row, "a_desired"),
+                        hash(row, "a_failed"),
+                        row.text("a_error")),
+                new AgentView.Running(
+                        row.text("a_version"),
+                        row.optionalInstant("a_config_at").map(at -> config(row, at)),
+                        row.optionalInstant("a_health_at").flatMap(at -> health(row, at)),
+                        row.optionalText("a_proof").map(result -> proof(row, result))),
+                new AgentView.Place(row.text("a_timezone"), row.text("a_site")),
+                updater,
+                history(row));
+    }
+
+    private static AgentView.History history(Row row) {
+        return new AgentView.History(
+                row.optionalInstant("a_fault_at")
+                        .map(at -> new AgentView.Fault(row.text("a_fault_cause"), at)),
+                row.text("a_rejection"),
+                row.optionalInstant("a_long_gap_ended_at"),
+                row.optionalInstant("a_process_changed_at"));
+    }
+
+    private static Reported.RemoteConfig config(Row row, Instant at) {
+        return new Reported.RemoteConfig(
+                hash(row, "a_config"),
+                RemoteConfigStatus.of(row.text("a_config_status")),
+                row.text("a_config_error"),
+                at);
+    }
+
+    private static Optional<AgentView.Health> health(Row row, Instant at) {
+        return row.optionalBool("a_healthy")
+                .map(healthy ->
+                        new AgentView.Health(
+                                healthy,
+                                row.optionalText("a_health_status").orElse(""),
+                                row.optionalText("a_health_error").orElse(""),
+                                at));
+    }
+
+    private static AgentView.Proof proof(Row row, String result) {
+        return new AgentView.Proof(
+                ConfigProof.Result.of(result),
+                row.optionalText("a_proof_paths").map(AgentViewRow::paths).orElse(List.of()));
+    }
+
+    /** The first part of each difference is its path. */
+    private static List<String> paths(String json) {
+        return Json.read(json) instanceof Value.Mapping(Map<String, Value> entries)
+                        && entries.get("differences") instanceof Value.Sequence(List<Value> found)
+                ? found.stream()
+                        .filter(Value.Sequence.class::isInstance)
+                        .map(each -> ((Value.Sequence) each).elements())
+                        .filter(parts -> !parts.isEmpty())
+                        .map(List::getFirst)
+                        .filter(Value.Text.class::isInstance)
+                        .map(path -> ((Value.Text) path).value())
+                        .toList()
+                : List.of();
+    }
+
+    private static Optional<ConfigHash> hash(Row row, String column) {
+        return row.optionalText(column).map(ConfigHash::new);
+    }
+}

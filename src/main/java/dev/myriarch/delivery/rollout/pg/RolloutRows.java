@@ -1,0 +1,116 @@
+package dev.myriarch.delivery.rollout.pg;
+
+import dev.myriarch.delivery.rollout.CheckStateJson;
+import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetCounts;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Row;
+import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the records of rollouts from rows. */
+final class RolloutRows {
+    private RolloutRows() {}
+
+    static Rollout rollout(Row row) {
+        return new Rollout(
+                new RolloutId(row.uuid("id")),
+                new Rollout.Change(
+                        RolloutKind.of(row.text("kind")),
+                        row.text("fleet"),
+                        row.text("from_ref"),
+                        row.text("to_ref")),
+                new Rollout.Request(
+                        RolloutOrigin.of(row.text("origin")),
+                        row.text("created_by"),
+                        row.text("request_reason"),
+                        row.instant("created_at")),
+                mapping(row, "policy"),
+                mapping(row, "annotations"),
+                new Rollout.State(
+                        RolloutStatus.of(row.text("status")),
+                        row.text("status_reason"),
+                        row.integer("current_wave"),
+                        row.optionalInstant("wake_at"),
+                        row.optionalInstant("started_at"),
+                        row.optionalInstant("finished_at"),
+                        row.instant("updated_at")),
+                List.of());
+    }
+
+    static Rollout.Wave wave(Row row, TargetCounts counts) {
+        return new Rollout.Wave(
+                row.text("name"),
+                row.bool("require_approval"),
+                WaveStatus.of(row.text("status")),
+                row.optionalText("approved_by")
+                        .map(by -> new Rollout.Approval(by, row.instant("approved_at"))),
+                row.integer("acknowledged_failures"),
+                row.optionalInstant("started_at"),
+                row.optionalInstant("finished_at"),
+                counts,
+                CheckStateJson.read(mapping(row, "checks")));
+    }
+
+    static RolloutTarget target(Row row) {
+        return new RolloutTarget(
+                new AgentId(row.uuid("agent_id")),
+                row.integer("wave"),
+                row.text("host_name"),
+                new RolloutTarget.Refs(row.text("from_ref"), row.text("to_ref")),
+                new RolloutTarget.State(
+                        TargetStatus.of(row.text("status")),
+                        row.text("reason"),
+                        row.text("message"),
+                        row.integer("attempt"),
+                        row.optionalText("executor_ref"),
+                        row.optionalInstant("started_at"),
+                        row.optionalInstant("verified_at"),
+                        row.optionalInstant("finished_at")),
+                mapping(row, "progress"),
+                Observations.of(mapping(row, "observations")),
+                row.instant("updated_at"));
+    }
+
+    static RolloutEvent event(Row row) {
+        return new RolloutEvent(
+                row.instant("at"),
+                row.text("type"),
+                row.text("severity"),
+                row.optionalBigint("wave").map(Math::toIntExact),
+                row.optionalUuid("agent_id").map(AgentId::new),
+                row.text("actor"),
+                row.text("text"),
+                mapping(row, "details"));
+    }
+
+    /** A JSON object of texts. */
+    static Map<String, String> texts(Row row, String column) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        mapping(row, column)
+                .entries()
+                .forEach((key, value) -> {
+                    if (value instanceof Value.Text(String text)) {
+                        texts.put(key, text);
+                    }
+                });
+        return texts;
+    }
+
+    private static Value.Mapping mapping(Row row, String column) {
+        return new Value.Mapping(
+                JsonObject.readStored(row.text(column), "column " + column).entries());
+    }
+}

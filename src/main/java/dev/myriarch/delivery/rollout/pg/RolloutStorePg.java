@@ -1,0 +1,296 @@
+package dev.myriarch.delivery.rollout.pg;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFailures;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetCounts;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Parameters;
+import dev.myriarch.lib.db.Row;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Rollouts in PostgreSQL. Thread-safe. */
+public final class RolloutStorePg implements RolloutStore {
+    private final Database database;
+
+    public RolloutStorePg(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public boolean create(Rollout rollout, List<RolloutTarget> targets) {
+        return database.inTransaction(jdbc -> {
+            RolloutWriter writer =
+                    new RolloutWriter(jdbc, rollout.id(), rollout.request().createdAt());
+            if (!writer.insert(rollout)) {
+                return false;
+            }
+            if (!writer.addTargets(targets)) {
+                throw new IllegalArgumentException("an agent appears twice among the targets");
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public Optional<Rollout> find(RolloutId id) {
+        return first(
+                database.list(
+                        RolloutSql.FIND,
+                        parameters -> parameters.uuid(id.uuid()),
+                        RolloutRows::rollout));
+    }
+
+    @Override
+    public RolloutFailures failures(Rollout rollout) {
+        if (!RolloutFailures.arePossible(rollout)) {
+            return RolloutFailures.NONE;
+        }
+        UUID id = rollout.id().uuid();
+        List<Map.Entry<Integer, String>> rows =
+                database.list(
+                        TargetSql.FAILURES,
+                        parameters ->
+                                parameters.uuid(id).uuid(id).integer(RolloutFailures.MAX_MESSAGES),
+                        row -> Map.entry(row.integer("agents"), row.text("message")));
+        return rows.isEmpty()
+                ? RolloutFailures.NONE
+                : RolloutFailures.of(
+                        rows.getFirst().getKey(), rows.stream().map(Map.Entry::getValue).toList());
+    }
+
+    @Override
+    public Optional<Rollout> findLive(String fleet, RolloutKind kind) {
+        return first(
+                database.list(
+                        RolloutSql.FIND_LIVE,
+                        parameters -> parameters.text(fleet).text(kind.text()),
+                        RolloutRows::rollout));
+    }
+
+    @Override
+    public Map<String, RolloutId> liveByFleet(RolloutKind kind) {
+        Map<String, RolloutId> live = new HashMap<>();
+        database.list(
+                        RolloutSql.LIVE_BY_FLEET,
+                        parameters -> parameters.text(kind.text()),
+                        row -> Map.entry(row.text("fleet"), new RolloutId(row.uuid("id"))))
+                .forEach(entry -> live.put(entry.getKey(), entry.getValue()));
+        return live;
+    }
+
+    @Override
+    public List<Rollout> live() {
+        return withWaves(
+                database.list(RolloutSql.ALL_LIVE, Jdbc.Binder.NONE, RolloutRows::rollout));
+    }
+
+    @Override
+    public RolloutPage list(RolloutQuery query) {
+        List<Rollout> items =
+                database.list(
+                        RolloutSql.LIST,
+                        parameters -> {
+                            bind(query, parameters);
+                            parameters
+                                    .uuid(query.after().orElse(null))
+                                    .uuid(query.after().orElse(null))
+                                    .integer(query.limit())
+                                    .integer(query.offset());
+                        },
+                        RolloutRows::rollout);
+        return new RolloutPage(
+                withWaves(items), total(RolloutSql.COUNT, parameters -> bind(query, parameters)));
+    }
+
+    private static void bind(RolloutQuery query, Parameters parameters) {
+        List<String> kinds = query.kinds().stream().map(RolloutKind::text).toList();
+        List<String> statuses = query.statuses().stream().map(RolloutStatus::text).toList();
+        parameters
+                .texts(query.fleets())
+                .texts(query.fleets())
+                .texts(kinds)
+                .texts(kinds)
+                .texts(statuses)
+                .texts(statuses);
+    }
+
+    @Override
+    public RefChangePage changes(RolloutId id, int limit, int offset) {
+        List<RefChange> items =
+                database.list(
+                        TargetSql.CHANGES,
+                        parameters -> parameters.uuid(id.uuid()).integer(limit).integer(offset),
+                        row ->
+                                new RefChange(
+                                        new RolloutTarget.Refs(
+                                                row.text("from_ref"), row.text("to_ref")),
+                                        row.integer("agents"),
+                                        new AgentId(row.uuid("example"))));
+        return new RefChangePage(
+                items, total(TargetSql.COUNT_CHANGES, parameters -> parameters.uuid(id.uuid())));
+    }
+
+    @Override
+    public List<RolloutTarget> targets(RolloutId id) {
+        return database.list(
+                TargetSql.ALL, parameters -> parameters.uuid(id.uuid()), RolloutRows::target);
+    }
+
+    @Override
+    public List<RolloutTarget> outcomes(RolloutId id) {
+        ValueInterner interner = new ValueInterner();
+        return database.list(
+                TargetSql.OUTCOMES,
+                parameters -> parameters.uuid(id.uuid()),
+                row -> interner.target(RolloutRows.target(row)));
+    }
+
+    @Override
+    public TargetPage targets(RolloutId id, TargetQuery query) {
+        List<RolloutTarget> items =
+                database.list(
+                        TargetSql.page(query.sort()),
+                        parameters -> {
+                            bind(id, query, parameters);
+                            parameters.integer(query.limit()).integer(query.offset());
+                        },
+                        RolloutRows::target);
+        return new TargetPage(
+                items, total(TargetSql.COUNT, parameters -> bind(id, query, parameters)));
+    }
+
+    private static void bind(RolloutId id, TargetQuery query, Parameters parameters) {
+        UUID agent = query.agent().map(AgentId::uuid).orElse(null);
+        Integer wave = query.wave().orElse(null);
+        List<String> statuses = query.statuses().stream().map(TargetStatus::text).toList();
+        parameters
+                .uuid(id.uuid())
+                .uuid(agent)
+                .uuid(agent)
+                .optionalInteger(wave)
+                .optionalInteger(wave)
+                .texts(statuses)
+                .texts(statuses);
+    }
+
+    @Override
+    public List<AgentId> matching(RolloutId id, TargetQuery query) {
+        return database.list(
+                TargetSql.matching("t.agent_id", query.sort()),
+                parameters -> bind(id, query, parameters),
+                row -> new AgentId(row.uuid("agent_id")));
+    }
+
+    @Override
+    public List<RolloutTarget> targetsOf(RolloutId id, Collection<AgentId> agents) {
+        List<UUID> ids = agents.stream().map(AgentId::uuid).toList();
+        return database.list(
+                TargetSql.OF_AGENTS,
+                parameters -> parameters.uuid(id.uuid()).uuids(ids),
+                RolloutRows::target);
+    }
+
+    @Override
+    public Map<AgentId, LatestTarget> latestTargets(
+            String fleet, RolloutKind kind, Collection<AgentId> agents) {
+        List<UUID> ids = agents.stream().map(AgentId::uuid).toList();
+        Map<AgentId, LatestTarget> latest = new HashMap<>();
+        ValueInterner interner = new ValueInterner();
+        database.list(
+                        TargetSql.LATEST,
+                        parameters -> parameters.text(fleet).text(kind.text()).uuids(ids),
+                        row -> latest(row, interner))
+                .forEach(each -> latest.put(each.target().agent(), each));
+        return latest;
+    }
+
+    private static LatestTarget latest(Row row, ValueInterner interner) {
+        return new LatestTarget(
+                interner.of(new RolloutId(row.uuid("rollout_id"))),
+                RolloutStatus.of(row.text("rollout_status")),
+                interner.target(RolloutRows.target(row)));
+    }
+
+    @Override
+    public List<NumberedEvent> events(RolloutId id, long before, int limit) {
+        return database.list(
+                RolloutSql.EVENTS,
+                parameters -> parameters.uuid(id.uuid()).bigint(before).integer(limit),
+                row -> new NumberedEvent(row.bigint("id"), RolloutRows.event(row)));
+    }
+
+    private long total(String sql, Jdbc.Binder binder) {
+        return database.one(sql, binder, row -> row.bigint("total")).orElse(0L);
+    }
+
+    private Optional<Rollout> first(List<Rollout> rollouts) {
+        return withWaves(rollouts).stream().findFirst();
+    }
+
+    /** Rollouts with their waves, in two statements however many they are. */
+    private List<Rollout> withWaves(List<Rollout> rollouts) {
+        if (rollouts.isEmpty()) {
+            return rollouts;
+        }
+        List<UUID> ids = rollouts.stream().map(rollout -> rollout.id().uuid()).toList();
+        Map<WaveKey, TargetCounts> counts = counts(ids);
+        Map<UUID, List<Rollout.Wave>> waves = new HashMap<>();
+        database.list(
+                        RolloutSql.WAVES,
+                        parameters -> parameters.uuids(ids),
+                        row -> {
+                            WaveKey key = new WaveKey(row.uuid("rollout_id"), row.integer("wave"));
+                            return Map.entry(
+                                    key,
+                                    RolloutRows.wave(
+                                            row, counts.getOrDefault(key, TargetCounts.NONE)));
+                        })
+                .forEach(wave ->
+                        waves.computeIfAbsent(wave.getKey().rollout(), _ -> new ArrayList<>())
+                                .add(wave.getValue()));
+        return rollouts.stream()
+                .map(each ->
+                        new Rollout(
+                                each.id(),
+                                each.change(),
+                                each.request(),
+                                each.policy(),
+                                each.annotations(),
+                                each.state(),
+                                waves.getOrDefault(each.id().uuid(), List.of())))
+                .toList();
+    }
+
+    private Map<WaveKey, TargetCounts> counts(List<UUID> ids) {
+        Map<WaveKey, TargetCounts> counts = new HashMap<>();
+        database.list(RolloutSql.COUNTS, parameters -> parameters.uuids(ids), StatusCount::read)
+                .forEach(each -> counts.merge(each.wave(), each.counts(), TargetCounts::plus));
+        return counts;
+    }
+
+    private record WaveKey(UUID rollout, int wave) {}
+
+    private record StatusCount(WaveKey wave, TargetCounts counts) {
+        static StatusCount read(Row row) {
+            TargetStatus status = TargetStatus.of(row.text("status"));
+            return new StatusCount(
+                    new WaveKey(row.uuid("rollout_id"), row.integer("wave")),
+                    new TargetCounts(
+                            Map.of(status, row.integer("count")), row.integer("unhealthy_before")));
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.myriarch.delivery.rollout.pg;
+
+import dev.myriarch.delivery.rollout.RolloutStore.TargetSort;
+
+/** The statements about targets of rollouts. */
+final class TargetSql {
+    private static final String WITHOUT_PROGRESS =
+            """
+            t.rollout_id, t.agent_id, t.wave, t.host_name, t.from_ref, t.to_ref, t.status,
+            t.reason, t.message, t.attempt, t.executor_ref, t.observations::text AS observations,
+            t.started_at, t.verified_at, t.finished_at, t.updated_at\
+            """;
+
+    static final String COLUMNS = WITHOUT_PROGRESS + ", t.progress::text AS progress";
+
+    /**
+     * For reading a whole fleet: the progress is most of a target's size. Never write these back.
+     */
+    private static final String BRIEF = WITHOUT_PROGRESS + ", '{}'::text AS progress";
+
+    /**
+     * Any number of targets in the same state; one that is there already is no hit. A statement for
+     * each would cost more than its row.
+     */
+    static final String INSERT =
+            """
+            INSERT INTO rollout_targets (rollout_id, status, reason, message, attempt, executor_ref,
+              progress, observations, started_at, verified_at, finished_at, created_at, updated_at,
+              agent_id, host_name, wave, from_ref, to_ref)
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, own.*
+            FROM unnest(?::uuid[], ?::text[], ?::integer[], ?::text[], ?::text[]) AS own
+            ON CONFLICT (rollout_id, agent_id) DO NOTHING
+            """;
+
+    /**
+     * Any number of targets. Each is looked up by its key: PostgreSQL takes a new rollout for one
+     * without targets, and would read them all for a join.
+     */
+    static final String UPDATE =
+            """
+            WITH own AS MATERIALIZED (
+              SELECT given.*, (SELECT ctid FROM rollout_targets
+                WHERE rollout_id = (SELECT ?::uuid) AND agent_id = given.agent_id) AS place
+              FROM unnest(?::uuid[], ?::timestamptz[], ?::integer[], ?::text[], ?::text[], ?::text[],
+                ?::text[], ?::text[], ?::integer[], ?::text[], ?::jsonb[], ?::jsonb[],
+                ?::timestamptz[], ?::timestamptz[], ?::timestamptz[])
+              AS given (agent_id, read_at, wave, from_ref, to_ref, status, reason, message, attempt,
+                executor_ref, progress, observations, started_at, verified_at, finished_at))
+            UPDATE rollout_targets t SET wave = own.wave, from_ref = own.from_ref,
+              to_ref = own.to_ref, status = own.status, reason = own.reason, message = own.message,
+              attempt = own.attempt, executor_ref = own.executor_ref, progress = own.progress,
+              observations = own.observations, started_at = own.started_at,
+              verified_at = own.verified_at, finished_at = own.finished_at,
+              updated_at = GREATEST(?, t.updated_at + interval '1 microsecond')
+            FROM own WHERE t.ctid = own.place AND t.updated_at = own.read_at
+            """;
+
+    /** Each by its key, see {@link #UPDATE}. A retry drops the progress anyway. */
+    static final String TO_RETRY =
+            "SELECT "
+                    + BRIEF
+                    + """
+                     FROM unnest(?::uuid[]) AS wanted (id)
+                    CROSS JOIN LATERAL (SELECT * FROM rollout_targets
+                      WHERE rollout_id = (SELECT ?::uuid) AND agent_id = wanted.id LIMIT 1) t
+                    """;
+
+    static final String END =
+            """
+            UPDATE rollout_targets SET status = ?, reason = ?, message = '', finished_at = ?,
+              updated_at = GREATEST(?, updated_at + interval '1 microsecond')
+            WHERE rollout_id = ? AND status = ANY (?) AND agent_id BETWEEN ? AND ?
+            """;
+
+    static final String CHANGES =
+            """
+            SELECT from_ref, to_ref, count(*) AS agents, min(agent_id::text)::uuid AS example
+            FROM rollout_targets WHERE rollout_id = ? GROUP BY from_ref, to_ref
+            ORDER BY agents DESC, from_ref, to_ref LIMIT ? OFFSET ?
+            """;
+
+    /** A target that is rolled back keeps the message of its failure, unless it was offline. */
+    private static final String HAS_FAILED =
+            """
+            (status = 'failed'
+              OR status IN ('in_progress', 'rolled_back') AND message <> '' AND reason = '')\
+            """;
+
+    static final String FAILURES =
+            """
+            SELECT (SELECT count(*)::integer FROM rollout_targets WHERE rollout_id = ? AND %1$s) AS agents,
+              message
+            FROM rollout_targets WHERE rollout_id = ? AND (%1$s OR reason = 'unhealthy_before')
+            ORDER BY agent_id LIMIT ?
+            """
+                    .formatted(HAS_FAILED);
+
+    static final String COUNT_CHANGES =
+            """
+            SELECT count(DISTINCT (from_ref, to_ref)) AS total FROM rollout_targets
+            WHERE rollout_id = ?
+            """;
+
+    private static final String OF_ROLLOUT =
+            """
+             FROM rollout_targets t WHERE t.rollout_id = ?
+            ORDER BY t.wave, t.host_name, t.agent_id
+            """;
+
+    static final String ALL = "SELECT " + COLUMNS + OF_ROLLOUT;
+
+    static final String OUTCOMES = "SELECT " + BRIEF + OF_ROLLOUT;
+
+    /** Those that an executor may be working on. */
+    static final String UNDER_WAY =
+            "SELECT "
+                    + BRIEF
+                    + """
+                     FROM rollout_targets t WHERE t.rollout_id = ? AND t.status = ANY (?)
+                      AND (t.status IN ('in_progress', 'verifying') OR t.observations ->> 'asked' IS NOT NULL)
+                    """;
+
+    private static final String FILTER =
+            """
+            t.rollout_id = ? AND (?::uuid IS NULL OR t.agent_id = ?)
+              AND (?::integer IS NULL OR t.wave = ?)
+              AND (cardinality(?::text[]) = 0 OR t.status = ANY (?))\
+            """;
+
+    static final String COUNT = "SELECT count(*) AS total FROM rollout_targets t WHERE " + FILTER;
+
+    /** Only of an agent that is not in the fleet's newest rollout is the history read. */
+    static final String LATEST =
+            """
+            WITH own AS NOT MATERIALIZED (SELECT id, created_at FROM rollouts WHERE fleet = ? AND kind = ?),
+            found AS MATERIALIZED (
+              SELECT COALESCE(
+                (SELECT ctid FROM rollout_targets WHERE agent_id = wanted.id
+                   AND rollout_id = (SELECT id FROM own ORDER BY created_at DESC, id DESC LIMIT 1)),
+                (SELECT o.ctid FROM rollout_targets o JOIN own ON own.id = o.rollout_id
+                 WHERE o.agent_id = wanted.id ORDER BY own.created_at DESC, own.id DESC LIMIT 1)) AS place
+              FROM unnest(?::uuid[]) AS wanted (id))
+            SELECT r.status AS rollout_status, %s
+            FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
+            WHERE t.ctid = ANY (ARRAY(SELECT place FROM found))
+            """
+                    .formatted(BRIEF);
+
+    static final String OF_AGENTS =
+            "SELECT "
+                    + COLUMNS
+                    + " FROM rollout_targets t WHERE t.rollout_id = ? AND t.agent_id = ANY (?)";
+
+    private TargetSql() {}
+
+    static String page(TargetSort sort) {
+        return matching(COLUMNS, sort) + " LIMIT ? OFFSET ?";
+    }
+
+    static String matching(String columns, TargetSort sort) {
+        String order =
+                switch (sort) {
+                    case WAVE -> "";
+                    case ACTIVITY ->
+                            """
+                            CASE t.status WHEN 'in_progress' THEN 0 WHEN 'verifying' THEN 0
+                              WHEN 'waiting_window' THEN 1 WHEN 'failed' THEN 2
+                              WHEN 'rolled_back' THEN 2 WHEN 'pending' THEN 3
+                              WHEN 'succeeded' THEN 4 WHEN 'skipped' THEN 5 ELSE 6 END,\
+                            """;
+                };
+        return "SELECT "
+                + columns
+                + " FROM rollout_targets t WHERE "
+                + FILTER
+                + " ORDER BY "
+                + order
+                + " t.wave, t.host_name, t.agent_id";
+    }
+}

@@ -1,0 +1,287 @@
+package dev.myriarch.delivery.rollout.pg;
+
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.TargetReason;
+
+/** The statements that join rollouts and agents. */
+final class ViewSql {
+    private static final String COLUMNS =
+            "SELECT " + TargetSql.COLUMNS + ", " + AgentViewRow.COLUMNS;
+
+    /** The one that {@link dev.myriarch.fleet.agent.AgentLinks#updater} names. */
+    private static final String UPDATER =
+            """
+             LEFT JOIN LATERAL (
+              SELECT * FROM agents WHERE linked_collector = a.id
+              ORDER BY online DESC, connected_at DESC NULLS LAST, id LIMIT 1) u ON true
+            """;
+
+    /**
+     * Until when the fleet's rollout of the given kind is changing the agent; null when it is not.
+     * Only what ends by itself counts: not a failed rollout, whose targets nobody watches, an open
+     * merge request, or an update by hand.
+     *
+     * <p>A call of the executor goes on when its rollout is paused or its window closes. But if the
+     * leader dies meanwhile, nobody asks again. So that call counts for an hour after the last
+     * write of its rollout, well above the default of {@code rollouts.executorTimeout}.
+     */
+    private static final String BUSY_ELSEWHERE =
+            """
+            , CASE WHEN t.status IN ('pending', 'waiting_window') THEN (
+              SELECT (SELECT CASE
+                  WHEN o.status IN ('in_progress', 'verifying') THEN 'infinity'
+                  WHEN o.reason = 'merge' OR o.observations ->> 'asked' IS NULL THEN NULL
+                  WHEN o.status = 'pending' AND r.status = 'running' THEN 'infinity'
+                  WHEN o.status IN ('pending', 'waiting_window') THEN r.updated_at + interval '1 hour' END
+                FROM rollout_targets o WHERE o.rollout_id = r.id AND o.agent_id = t.agent_id)
+              FROM rollouts r WHERE r.fleet = a.fleet_name AND r.kind = '%s'
+                AND r.status IN ('running', 'waiting_approval', 'paused', 'rolling_back')
+                AND r.annotations ->> 'executor' IS DISTINCT FROM 'manual'
+              ) END AS busy_elsewhere_until
+            """;
+
+    private static final String OF_ROLLOUT =
+            """
+             FROM (SELECT * FROM rollout_targets WHERE rollout_id = ?) t
+            LEFT JOIN agents a ON a.id = t.agent_id
+            """;
+
+    /** Each by its key, see {@link TargetSql#UPDATE}. */
+    private static final String OF_AGENTS =
+            """
+             FROM (SELECT DISTINCT id FROM unnest(?::uuid[]) AS id) wanted
+            CROSS JOIN LATERAL (SELECT * FROM rollout_targets
+              WHERE rollout_id = (SELECT ?::uuid) AND agent_id = wanted.id LIMIT 1) t
+            LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.id LIMIT 1) a ON true
+            """;
+
+    private static final String NEEDED = "t.status = ANY (?) AND (? OR t.wave <= ?)";
+
+    private static final String NOT_QUEUED =
+            """
+             AND (t.status NOT IN ('pending', 'waiting_window') OR t.reason = 'merge'
+              OR t.observations ->> 'asked' IS NOT NULL)
+            """;
+
+    private static final String IN_ORDER = " ORDER BY t.wave, t.host_name, t.agent_id";
+
+    /** Those in some statuses, in all waves or up to one. */
+    static String targets(RolloutKind kind) {
+        return select(kind, OF_ROLLOUT) + " WHERE " + NEEDED + IN_ORDER;
+    }
+
+    /** The same without the queue, and of the failed ones only those that did not get back. */
+    static String targetsForRollback(RolloutKind kind) {
+        return select(kind, OF_ROLLOUT)
+                + " WHERE "
+                + NEEDED
+                + NOT_QUEUED
+                + " AND (t.status <> 'failed' OR t.observations ->> 'returningSince' IS NOT NULL)"
+                + IN_ORDER;
+    }
+
+    static String targetsOfAgents(RolloutKind kind) {
+        return select(kind, OF_AGENTS) + IN_ORDER;
+    }
+
+    private static String select(RolloutKind kind, String from) {
+        return switch (kind) {
+            case CONFIG -> COLUMNS + BUSY_ELSEWHERE.formatted("version") + from;
+            case VERSION ->
+                    COLUMNS
+                            + BUSY_ELSEWHERE.formatted("config")
+                            + ", "
+                            + UpdaterViewRow.COLUMNS
+                            + from
+                            + UPDATER;
+        };
+    }
+
+    private static final String NEEDED_STATUSES =
+            "SELECT t.agent_id, t.status FROM rollout_targets t WHERE t.rollout_id = ? AND "
+                    + NEEDED;
+
+    static final String STATUSES = NEEDED_STATUSES + IN_ORDER;
+
+    static final String STATUSES_OUTSIDE_QUEUE = NEEDED_STATUSES + NOT_QUEUED + IN_ORDER;
+
+    static final String HOLDING_SLOTS =
+            """
+            SELECT agent_id FROM rollout_targets WHERE rollout_id = ? AND (status IN ('in_progress', 'verifying')
+              OR status IN ('pending', 'waiting_window') AND observations ->> 'asked' IS NOT NULL)
+            """;
+
+    /** The running targets that end first and last, and some of each wait. */
+    static final String SAMPLE =
+            """
+            WITH open AS MATERIALIZED (
+              SELECT agent_id, status, started_at, verified_at FROM rollout_targets
+              WHERE rollout_id = ? AND wave <= ?
+                AND status IN ('pending', 'waiting_window', 'in_progress', 'verifying'))
+            (SELECT agent_id FROM open WHERE status = 'in_progress' ORDER BY started_at DESC LIMIT 20)
+            UNION (SELECT agent_id FROM open WHERE status = 'verifying' ORDER BY verified_at LIMIT 20)
+            UNION (SELECT agent_id FROM open WHERE status = 'verifying' ORDER BY verified_at DESC LIMIT 20)
+            UNION (SELECT agent_id FROM open WHERE status = 'pending' LIMIT 100)
+            UNION (SELECT agent_id FROM open WHERE status = 'waiting_window'
+              ORDER BY uuid_hash(agent_id) LIMIT 300)
+            """;
+
+    /** Agents of a site that is in no attribute are one site. */
+    static final String WAITING =
+            "SELECT wave, timezone, sum(agents)::integer AS agents, max(agents)::integer AS most"
+                    + " FROM (SELECT t.wave, "
+                    + AgentViewRow.PLACE
+                    + """
+                    , count(*) AS agents
+                      FROM rollout_targets t JOIN agents a ON a.id = t.agent_id
+                      WHERE t.rollout_id = ? AND t.status IN ('pending', 'waiting_window')
+                      GROUP BY t.wave, a_timezone, a_site) AS places (wave, timezone, site, agents)
+                    GROUP BY wave, timezone ORDER BY wave, timezone
+                    """;
+
+    /**
+     * A target that is to get something else by now; one is enough. The fleet is compared so that
+     * no index serves: PostgreSQL takes a new fleet for an empty one, and would read it for each
+     * target.
+     */
+    static final String OUTDATED =
+            select(RolloutKind.CONFIG, OF_ROLLOUT)
+                    + """
+                    WHERE t.status = ANY (?) AND a.fleet_name IS NOT DISTINCT FROM ?
+                      AND a.assigned_config_hash <> t.to_ref
+                    LIMIT 1
+                    """;
+
+    /** Only an executor gives a reason to a target that was not started. */
+    static final String HELD_BY_EXECUTOR =
+            select(RolloutKind.VERSION, OF_ROLLOUT)
+                    + " WHERE t.wave = ? AND t.status = 'pending' AND t.reason <> ''"
+                    + IN_ORDER
+                    + " LIMIT 1";
+
+    /** During a rollback the target's reason says why it failed, so the wait is noted beside it. */
+    static final String AWAITING_MERGE_BACK =
+            select(RolloutKind.VERSION, OF_ROLLOUT)
+                    + " WHERE t.wave <= ? AND t.status NOT IN ('skipped', 'cancelled')"
+                    + " AND t.observations -> 'deferral' ->> 'code' = 'merge'"
+                    + IN_ORDER
+                    + " LIMIT 1";
+
+    static final String ZONES =
+            """
+            SELECT COALESCE(a.identifying ->> ?::text, a.non_identifying ->> ?::text,
+              a.labels ->> ?::text, '') AS timezone, count(*) AS agents
+            FROM agents a WHERE a.fleet_name = ANY (?) GROUP BY timezone
+            """;
+
+    static final String IS_REPLACED =
+            """
+            SELECT EXISTS (SELECT 1 FROM rollouts n WHERE n.fleet = r.fleet AND n.kind = r.kind
+              AND (n.created_at, n.id) > (r.created_at, r.id)) AS replaced
+            FROM rollouts r WHERE r.id = ?
+            """;
+
+    /**
+     * A failed rollout waits for an operator. In a rollout of versions, updaters and executors have
+     * a say too, so it never looks as before. News is what the earlier snapshot did not see:
+     * transactions that began after it, or were under way.
+     */
+    static final String MOVING =
+            """
+            WITH news AS MATERIALIZED (
+              SELECT rollout_id, string_agg(agent_id::text, ' ') AS agents FROM (
+                SELECT * FROM rollout_news WHERE changed_in >= pg_snapshot_xmax(?::pg_snapshot)
+                  AND changed_in < pg_snapshot_xmax(pg_current_snapshot())
+                UNION ALL SELECT * FROM rollout_news
+                WHERE changed_in = ANY (ARRAY(SELECT pg_snapshot_xip(?::pg_snapshot)))) AS unloaded
+              GROUP BY rollout_id)
+            SELECT r.id, news.agents, pg_current_snapshot()::text AS mark,
+              concat_ws(' ', r.updated_at, CASE WHEN r.kind = 'version' THEN clock_timestamp() END) AS state
+            FROM rollouts r LEFT JOIN news ON news.rollout_id = r.id
+            WHERE r.status IN ('pending', 'running', 'waiting_approval', 'paused', 'rolling_back')
+            ORDER BY r.created_at, r.id
+            """;
+
+    /** As the index {@code agents_open_configs} has it. */
+    private static final String OPEN =
+            """
+            a.assigned_config_hash IS NOT NULL AND a.fleet_name IS NOT NULL
+              AND a.assigned_config_hash IS DISTINCT FROM a.desired_config_hash\
+            """;
+
+    static final String FLEETS_WITH_OPEN_CONFIGS =
+            fleetsWith(OPEN)
+                    + """
+                     UNION SELECT fleet FROM rollouts WHERE kind = 'config' AND status IN ('pending',
+                      'running', 'waiting_approval', 'paused', 'failed', 'rolling_back')
+                    ORDER BY fleet
+                    """;
+
+    static final String THESE =
+            "SELECT a.host_name, a.identifying, a.non_identifying, a.labels, "
+                    + AgentViewRow.COLUMNS
+                    + """
+                     FROM unnest(?::uuid[]) AS wanted (id)
+                    CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.id LIMIT 1) a ORDER BY a.id
+                    """;
+
+    /**
+     * Without the targets of a rollout, and without those for which the fleet's newest rollout was
+     * stopped: the planner leaves them alone, and they stay open until Git changes. Each target is
+     * looked up by its key, see {@link TargetSql#UPDATE}.
+     */
+    private static String candidates(RolloutKind kind, String wanted) {
+        return """
+        SELECT a.id AS agent_id FROM agents a WHERE a.fleet_name = ?
+          AND (SELECT true FROM rollout_targets t
+            WHERE t.rollout_id = (SELECT ?::uuid) AND t.agent_id = a.id) IS NULL
+          AND (SELECT t.to_ref = %s AND (t.status IN ('failed', 'rolled_back')
+              OR t.status = 'cancelled' AND t.reason IN ('%s', '%s'))
+            FROM rollout_targets t WHERE t.agent_id = a.id AND t.rollout_id = (
+              SELECT CASE WHEN status IN ('aborted', 'rolled_back') THEN id END FROM rollouts
+              WHERE fleet = ? AND kind = '%s' ORDER BY created_at DESC, rollouts.id DESC LIMIT 1)) IS NOT TRUE
+          AND
+        """
+                .formatted(
+                        wanted,
+                        TargetReason.ABORTED.text(),
+                        TargetReason.ROLLBACK.text(),
+                        kind.text());
+    }
+
+    static final String WITH_OPEN_CONFIGS =
+            candidates(RolloutKind.CONFIG, "a.assigned_config_hash") + OPEN + " ORDER BY a.id";
+
+    /** As the index {@code agents_open_versions} has it. */
+    private static final String OPEN_VERSION =
+            """
+            a.kind = 'collector' AND a.target_version IS NOT NULL
+              AND a.version <> a.target_version\
+            """;
+
+    static final String WITH_OPEN_VERSIONS =
+            candidates(RolloutKind.VERSION, "a.target_version") + OPEN_VERSION + " ORDER BY a.id";
+
+    static final String FLEETS_WITH_OPEN_VERSIONS = fleetsWith(OPEN_VERSION);
+
+    static final String BRIDGES =
+            "SELECT id FROM agents WHERE fleet_name = ? AND kind = 'bridge' ORDER BY id";
+
+    private ViewSql() {}
+
+    /**
+     * One look into the index for each fleet. PostgreSQL expects two columns to differ nearly
+     * always, and would scan all agents.
+     */
+    private static String fleetsWith(String condition) {
+        return """
+        WITH RECURSIVE found (fleet) AS (
+          SELECT ''::text
+          UNION ALL SELECT (SELECT a.fleet_name FROM agents a WHERE a.fleet_name > found.fleet AND %s
+            ORDER BY a.fleet_name LIMIT 1)
+          FROM found WHERE fleet IS NOT NULL)
+        SELECT fleet FROM found WHERE fleet <> ''
+        """
+                .formatted(condition);
+    }
+}

@@ -1,0 +1,142 @@
+package dev.myriarch.delivery.rollout.plan;
+
+import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.Observations.Before;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.RolloutTarget.Refs;
+import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
+import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
+import dev.myriarch.delivery.rollout.decision.LastGood;
+import dev.myriarch.delivery.rollout.plan.WaveAssignment.Availability;
+import dev.myriarch.delivery.rollout.plan.WaveAssignment.Member;
+import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Puts a new rollout together. */
+final class NewRollout {
+    private NewRollout() {}
+
+    static Change.Create of(FleetView view, Goal goal, List<Candidate> members, Instant now) {
+        Instant servedSince =
+                members.stream()
+                        .map(each -> each.agent().link())
+                        .filter(AgentView.Link::online)
+                        .map(AgentView.Link::since)
+                        .min(Instant::compareTo)
+                        .orElse(now);
+        List<List<AgentId>> assigned =
+                WaveAssignment.assign(
+                        view.nextId(),
+                        goal.policy().waves(),
+                        members.stream()
+                                .map(each ->
+                                        new Member(
+                                                each.agent().id(),
+                                                Availability.of(
+                                                        each.agent(),
+                                                        goal.policy().timing().offlineGracePeriod(),
+                                                        servedSince,
+                                                        now),
+                                                each.attributes()))
+                                .toList());
+        Map<AgentId, Candidate> byId =
+                members.stream()
+                        .collect(Collectors.toMap(each -> each.agent().id(), Function.identity()));
+        List<Rollout.Wave> waves = new ArrayList<>();
+        List<RolloutTarget> targets = new ArrayList<>();
+        for (int wave = 0; wave < assigned.size(); wave++) {
+            waves.add(wave(goal, wave, assigned.get(wave).isEmpty()));
+            for (AgentId agent : assigned.get(wave)) {
+                Candidate candidate = byId.get(agent);
+                if (candidate != null) {
+                    targets.add(target(view, candidate, wave, now));
+                }
+            }
+        }
+        Rollout rollout =
+                new Rollout(
+                        view.nextId(),
+                        new Rollout.Change(
+                                view.kind(), view.fleet(), from(view, goal, targets), goal.to()),
+                        new Rollout.Request(goal.origin(), goal.by(), goal.reason(), now),
+                        PolicyJson.write(goal.policy()),
+                        goal.annotations(),
+                        Rollout.State.created(now),
+                        waves);
+        return new Change.Create(rollout, targets);
+    }
+
+    /** The version before, when all agents have the same one: new hosts begin there as well. */
+    private static String from(FleetView view, Goal goal, List<RolloutTarget> targets) {
+        if (view.kind() != RolloutKind.VERSION) {
+            return goal.from();
+        }
+        List<String> versions =
+                targets.stream().map(target -> target.refs().from()).distinct().toList();
+        return versions.size() == 1 ? versions.getFirst() : "";
+    }
+
+    private static Rollout.Wave wave(Goal goal, int index, boolean isEmpty) {
+        var declared = goal.policy().waves().get(index);
+        return Rollout.Wave.planned(
+                declared.name(),
+                declared.requireApproval(),
+                isEmpty ? WaveStatus.SKIPPED : WaveStatus.PENDING);
+    }
+
+    static RolloutTarget target(FleetView view, Candidate candidate, int wave, Instant now) {
+        AgentView agent = candidate.agent();
+        Refs refs =
+                switch (view.kind()) {
+                    case CONFIG ->
+                            new Refs(LastGood.config(candidate), hex(agent.wanted().assigned()));
+                    case VERSION ->
+                            new Refs(
+                                    agent.running().version(),
+                                    view.goal().map(Goal::to).orElseThrow());
+                };
+        RolloutTarget planned =
+                RolloutTarget.planned(agent.id(), wave, candidate.hostName(), refs, now);
+        return planned.with(planned.state(), Observations.planned(before(candidate)));
+    }
+
+    /**
+     * An unfinished earlier rollout may have harmed the agent, unless the agent was already
+     * unhealthy before that rollout.
+     */
+    private static Before before(Candidate candidate) {
+        boolean isHarmed =
+                candidate
+                        .latest()
+                        .filter(latest -> latest.status() != RolloutStatus.COMPLETED)
+                        .map(LatestTarget::target)
+                        .filter(target ->
+                                switch (target.observations().before()) {
+                                    case WELL -> target.state().startedAt().isPresent();
+                                    case HARMED -> true;
+                                    case UNWELL, REJECTING -> false;
+                                })
+                        .isPresent();
+        return isHarmed ? Before.HARMED : Before.WELL;
+    }
+
+    private static String hex(Optional<ConfigHash> hash) {
+        return hash.map(ConfigHash::hex).orElse("");
+    }
+}

@@ -1,0 +1,235 @@
+package dev.myriarch.delivery.rollout.plan;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.TargetReason;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
+import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.engine.OperatorSteps;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The steps of one plan. Confined to it. */
+final class PlanDraft {
+    private static final int REVISION_DIGITS = 12;
+
+    private final FleetView view;
+    private final Instant now;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<Effect> effects = new ArrayList<>();
+    private String reason = "";
+
+    PlanDraft(FleetView view, Instant now) {
+        this.view = view;
+        this.now = now;
+    }
+
+    Decision plan() {
+        Optional<RolloutView> live = view.live();
+        if (live.filter(PlanDraft::isUntouchable).isPresent()) {
+            return Decision.nothing(
+                    Optional.empty(), "an operator has to resolve the previous rollout");
+        }
+        Optional<String> outdated = live.flatMap(each -> SupersedeRules.why(view, each));
+        outdated.ifPresent(why -> supersede(live.orElseThrow(), why));
+        Optional<RolloutId> ended =
+                outdated.isPresent() ? live.map(each -> each.rollout().id()) : Optional.empty();
+        List<Candidate> lacking = lacking(ended);
+        Optional<RolloutId> rollout = Optional.empty();
+        if (live.isPresent() && outdated.isEmpty()) {
+            rollout = Optional.of(live.get().rollout().id());
+            if (isOfThisCommit(live.get())) {
+                addLate(live.get(), lacking);
+            }
+        } else if (!lacking.isEmpty()) {
+            rollout = Optional.of(view.nextId());
+            create(lacking);
+        }
+        record(rollout);
+        return new Decision(changes, effects, Optional.empty(), reason);
+    }
+
+    Decision planDeleted() {
+        view.live().ifPresent(live -> supersede(live, "the fleet was deleted or renamed in Git"));
+        record(Optional.empty());
+        return new Decision(changes, effects, Optional.empty(), reason);
+    }
+
+    private static boolean isUntouchable(RolloutView live) {
+        return switch (live.rollout().state().status()) {
+            case FAILED, ROLLING_BACK -> true;
+            case PENDING,
+                    RUNNING,
+                    WAITING_APPROVAL,
+                    PAUSED,
+                    COMPLETED,
+                    ABORTED,
+                    ROLLED_BACK,
+                    SUPERSEDED ->
+                    false;
+        };
+    }
+
+    private void supersede(RolloutView live, String why) {
+        Rollout rollout = live.rollout();
+        changes.add(
+                new Change.OfRollout(
+                        rollout.id(),
+                        rollout.state().updatedAt(),
+                        List.of(
+                                new RolloutChange.EndTargets(
+                                        TargetStatus.OPEN,
+                                        TargetStatus.CANCELLED,
+                                        TargetReason.SUPERSEDED.text()),
+                                new RolloutChange.SetStatus(
+                                        rollout.state().status(), RolloutStatus.SUPERSEDED, why),
+                                new RolloutChange.AddEvent(
+                                        RolloutEvent.bySystem(now, "superseded", why)))));
+        OperatorSteps.cancelUpdates(live).ifPresent(effects::add);
+        reason = why;
+    }
+
+    /**
+     * The agents that need a rollout. An agent that merely missed its rollout is offered the change
+     * here and is not returned.
+     */
+    private List<Candidate> lacking(Optional<RolloutId> ended) {
+        List<Candidate> lacking = new ArrayList<>();
+        List<AgentId> caughtUp = new ArrayList<>();
+        for (Candidate candidate : view.candidates()) {
+            Optional<String> wanted = view.goal().flatMap(goal -> wanted(goal, candidate.agent()));
+            if (wanted.isEmpty() || isStopped(candidate, wanted.get())) {
+                continue;
+            }
+            switch (RolloutNeed.of(view.kind(), candidate, wanted.get(), ended)) {
+                case NONE -> {}
+                case ROLL_OUT -> lacking.add(candidate);
+                case CATCH_UP -> {
+                    changes.add(offer(candidate.agent(), wanted.get()));
+                    caughtUp.add(candidate.agent().id());
+                }
+            }
+        }
+        if (!caughtUp.isEmpty()) {
+            effects.add(new Effect.PushConfig(caughtUp));
+        }
+        return lacking;
+    }
+
+    /**
+     * An agent that came after a rollback must not start another rollout of the same change. An
+     * agent that was a target of the change is judged by that target.
+     */
+    private boolean isStopped(Candidate candidate, String wanted) {
+        return view.stopped().contains(candidate.agent().id())
+                && candidate
+                        .latest()
+                        .filter(latest -> latest.target().refs().to().equals(wanted))
+                        .isEmpty();
+    }
+
+    private Change offer(AgentView agent, String hash) {
+        return new Change.OfferConfig(
+                agent.id(), view.fleet(), agent.wanted().desired(), new ConfigHash(hash));
+    }
+
+    /** What the agent is to have and has not; empty when there is nothing. */
+    private Optional<String> wanted(Goal goal, AgentView agent) {
+        if (!agent.fleet().equals(Optional.of(view.fleet()))) {
+            return Optional.empty();
+        }
+        return switch (view.kind()) {
+            case CONFIG ->
+                    agent.wanted().error().isEmpty()
+                            ? agent.wanted()
+                                    .assigned()
+                                    .filter(hash ->
+                                            !agent.wanted().desired().equals(Optional.of(hash)))
+                                    .map(ConfigHash::hex)
+                            : Optional.empty();
+            case VERSION -> {
+                String version = agent.running().version();
+                yield !agent.wanted().error().isEmpty()
+                                || version.isEmpty()
+                                || TargetRefMatcher.isSameVersion(version, goal.to())
+                        ? Optional.empty()
+                        : Optional.of(goal.to());
+            }
+        };
+    }
+
+    private void create(List<Candidate> lacking) {
+        Goal goal = view.goal().orElseThrow();
+        changes.add(NewRollout.of(view, goal, lacking, now));
+        effects.add(
+                new Effect.Notify(
+                        view.nextId(),
+                        "rollout.started",
+                        "fleet %s will get %s (%s)"
+                                .formatted(
+                                        view.fleet(),
+                                        words(goal.to()),
+                                        Plural.of(lacking.size(), "agent"))));
+        reason = goal.to() + " is missing on " + Plural.of(lacking.size(), "agent");
+    }
+
+    /** A revision is as short as in the log lines of the sync that brought it. */
+    private String words(String target) {
+        return switch (view.kind()) {
+            case CONFIG ->
+                    "configuration "
+                            + target.substring(0, Math.min(REVISION_DIGITS, target.length()));
+            case VERSION -> "version " + target;
+        };
+    }
+
+    /**
+     * A newer commit's changes to other agents get their own rollout afterwards, because they were
+     * not tried or approved in this rollout. A version is the same in any commit.
+     */
+    private boolean isOfThisCommit(RolloutView live) {
+        return view.kind() == RolloutKind.VERSION
+                || view.goal()
+                        .filter(goal -> goal.to().equals(live.rollout().change().to()))
+                        .isPresent();
+    }
+
+    private void addLate(RolloutView live, List<Candidate> lacking) {
+        List<Candidate> late =
+                lacking.stream()
+                        .filter(each -> !LateJoiners.isTarget(live.rollout().id(), each))
+                        .toList();
+        if (!late.isEmpty()) {
+            reason = Plural.of(late.size(), "agent") + " joined the last wave late";
+            changes.add(LateJoiners.join(view, live.rollout(), late, now));
+        }
+    }
+
+    /**
+     * Records the version that the planner has handled, which the installation of a new host needs.
+     */
+    private void record(Optional<RolloutId> rollout) {
+        String version = view.goal().map(Goal::to).orElse("");
+        if (view.kind() == RolloutKind.VERSION
+                && !view.plannedTarget().equals(Optional.of(version))) {
+            changes.add(new Change.RecordPlannedTarget(view.fleet(), version, rollout));
+        }
+    }
+}

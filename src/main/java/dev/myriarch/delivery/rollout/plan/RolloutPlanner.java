@@ -1,0 +1,28 @@
+package dev.myriarch.delivery.rollout.plan;
+
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * Decides which rollouts there are: it creates them, replaces those that Git has overtaken, adds
+ * agents that came later, and lets agents catch up that missed theirs. Nobody else creates one.
+ * While an administrator has stopped all changes, it is not asked.
+ */
+public final class RolloutPlanner {
+    private RolloutPlanner() {}
+
+    /**
+     * Plans one kind of rollout for one fleet. Planning again after the decision is written changes
+     * nothing.
+     */
+    public static Decision plan(FleetView view, Instant now) {
+        return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS)).plan();
+    }
+
+    /** Ends the live rollout of a fleet that Git has deleted or renamed, whatever its status. */
+    public static Decision planDeleted(FleetView view, Instant now) {
+        return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS)).planDeleted();
+    }
+}

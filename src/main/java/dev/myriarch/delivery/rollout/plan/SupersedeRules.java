@@ -1,0 +1,56 @@
+package dev.myriarch.delivery.rollout.plan;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides whether a live rollout must be superseded because its configuration or version is no
+ * longer the fleet's target.
+ */
+final class SupersedeRules {
+    private SupersedeRules() {}
+
+    /** Why another one has to take its place; empty when it may go on. */
+    static Optional<String> why(FleetView view, RolloutView live) {
+        return switch (view.kind()) {
+            case CONFIG -> config(view, live);
+            case VERSION -> version(view, live);
+        };
+    }
+
+    private static Optional<String> version(FleetView view, RolloutView live) {
+        if (view.goal().isEmpty()) {
+            return Optional.of("the fleet no longer manages the collector version");
+        }
+        Goal goal = view.goal().get();
+        return TargetRefMatcher.isSameVersion(goal.to(), live.rollout().change().to())
+                ? Optional.empty()
+                : Optional.of("the fleet's target version is now " + goal.to());
+    }
+
+    private static Optional<String> config(FleetView view, RolloutView live) {
+        Set<TargetStatus> unsettled = live.rollout().unsettled();
+        for (TargetView each : live.targets()) {
+            if (unsettled.contains(each.target().state().status()) && isOther(view, each)) {
+                return Optional.of("Git now has a different configuration for these agents");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isOther(FleetView view, TargetView each) {
+        return each.agent()
+                .filter(agent -> agent.fleet().equals(Optional.of(view.fleet())))
+                .flatMap(agent -> agent.wanted().assigned())
+                .map(ConfigHash::hex)
+                .filter(assigned -> !assigned.equals(each.target().refs().to()))
+                .isPresent();
+    }
+}

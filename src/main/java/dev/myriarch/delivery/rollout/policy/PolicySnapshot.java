@@ -1,0 +1,187 @@
+package dev.myriarch.delivery.rollout.policy;
+
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.MaintenanceWindow;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The policy that a rollout keeps for its whole life: the one in Git as it was when the rollout was
+ * created, with every default filled in. {@link PolicyJson} is its stored form.
+ *
+ * @param waves the waves of the rollout, at the same index
+ * @param maxConcurrent agents that change at the same time; 0 means any number
+ */
+public record PolicySnapshot(
+        Source source,
+        List<Wave> waves,
+        int maxConcurrent,
+        Timing timing,
+        FailureThreshold failureThreshold,
+        OnFailure onFailure,
+        Windows windows,
+        Gates gates) {
+    private static final Duration HEALTH_WAIT = Duration.ofSeconds(60);
+    private static final Duration OFFLINE_GRACE = Duration.ofMinutes(15);
+    private static final int BUILT_IN_CONCURRENT = 50;
+    private static final String TIMEZONE_ATTRIBUTE = "site.timezone";
+
+    public PolicySnapshot {
+        Objects.requireNonNull(source, "source");
+        Objects.requireNonNull(timing, "timing");
+        Objects.requireNonNull(failureThreshold, "failureThreshold");
+        Objects.requireNonNull(onFailure, "onFailure");
+        Objects.requireNonNull(windows, "windows");
+        Objects.requireNonNull(gates, "gates");
+        waves = List.copyOf(waves);
+        if (waves.isEmpty()) {
+            throw new IllegalArgumentException("a policy needs a wave");
+        }
+    }
+
+    /**
+     * Where it is in Git; path and commit are empty for the built-in policy.
+     *
+     * @param path file in the repository
+     */
+    public record Source(String name, String path, String commit) {
+        public Source {
+            Objects.requireNonNull(name, "name");
+            Objects.requireNonNull(path, "path");
+            Objects.requireNonNull(commit, "commit");
+        }
+
+        public boolean isBuiltIn() {
+            return path.isEmpty();
+        }
+    }
+
+    /**
+     * @param healthWait how long an agent must stay healthy
+     * @param applyTimeout how long an agent may take until it has what it was offered
+     * @param offlineGracePeriod after it an offline agent is skipped
+     */
+    public record Timing(Duration healthWait, Duration applyTimeout, Duration offlineGracePeriod) {}
+
+    /**
+     * When agents may start to change; no window means always.
+     *
+     * @param timezoneAttribute attribute with the IANA zone of an agent
+     * @param defaultTimezone IANA zone of agents without that attribute
+     */
+    public record Windows(
+            String timezoneAttribute, String defaultTimezone, List<MaintenanceWindow> windows) {
+        public Windows {
+            Objects.requireNonNull(timezoneAttribute, "timezoneAttribute");
+            Objects.requireNonNull(defaultTimezone, "defaultTimezone");
+            windows = List.copyOf(windows);
+        }
+    }
+
+    /** Attribute that names the site of an agent; empty when the policy does not ask for it. */
+    public String siteAttribute() {
+        return gates.siteLimit().map(SiteLimit::attribute).orElse("");
+    }
+
+    /**
+     * The policy of this name, or the built-in one where Git has none.
+     *
+     * @param serverTimezone {@code rollouts.defaultTimezone}
+     */
+    public static PolicySnapshot of(
+            Snapshot snapshot, String name, RolloutKind kind, String serverTimezone) {
+        return snapshot.policy(name)
+                .map(found -> of(found, kind, snapshot.revision(), serverTimezone))
+                .orElseGet(() -> builtIn(kind, serverTimezone));
+    }
+
+    /**
+     * @param commit the active revision
+     * @param serverTimezone {@code rollouts.defaultTimezone}
+     */
+    public static PolicySnapshot of(
+            RolloutPolicy policy, RolloutKind kind, String commit, String serverTimezone) {
+        return new PolicySnapshot(
+                new Source(policy.name(), policy.meta().origin().file(), commit),
+                complete(policy.waves()),
+                policy.maxConcurrent(),
+                new Timing(
+                        policy.timing().healthWait(),
+                        policy.timing().applyTimeout().orElse(applyTimeout(kind)),
+                        policy.timing().offlineGracePeriod()),
+                complete(policy.failureThreshold()),
+                policy.onFailure(),
+                new Windows(
+                        policy.windows().timezoneAttribute(),
+                        policy.windows().defaultTimezone().orElse(serverTimezone),
+                        policy.windows().windows()),
+                policy.gates());
+    }
+
+    /** What applies where Git has no policy of the name that a fleet uses. */
+    public static PolicySnapshot builtIn(RolloutKind kind, String serverTimezone) {
+        return new PolicySnapshot(
+                new Source(RolloutPolicy.DEFAULT_NAME, "", ""),
+                complete(List.of()),
+                BUILT_IN_CONCURRENT,
+                new Timing(HEALTH_WAIT, applyTimeout(kind), OFFLINE_GRACE),
+                complete(new FailureThreshold(0, 0)),
+                OnFailure.PAUSE,
+                new Windows(TIMEZONE_ATTRIBUTE, serverTimezone, List.of()),
+                Gates.DEFAULT);
+    }
+
+    /** The keys that the selectors of the waves look at. */
+    public Set<String> selectedAttributes() {
+        Set<String> keys = new HashSet<>();
+        waves.stream()
+                .flatMap(wave -> wave.selector().stream())
+                .forEach(selector -> {
+                    keys.addAll(selector.matchAttributes().keySet());
+                    selector.matchExpressions().forEach(condition -> keys.add(condition.key()));
+                });
+        return keys;
+    }
+
+    private static Duration applyTimeout(RolloutKind kind) {
+        return switch (kind) {
+            case CONFIG -> Duration.ofMinutes(10);
+            case VERSION -> Duration.ofMinutes(30);
+        };
+    }
+
+    private static FailureThreshold complete(FailureThreshold declared) {
+        return declared.maxFailed() == 0 && declared.maxFailedPercent() == 0
+                ? new FailureThreshold(1, 0)
+                : declared;
+    }
+
+    /** Every agent has a wave: what the declared waves leave over is the last one. */
+    private static List<Wave> complete(List<Wave> declared) {
+        if (declared.isEmpty()) {
+            return List.of(everything("all"));
+        }
+        if (declared.getLast().percent().equals(Optional.of(100))) {
+            return declared;
+        }
+        List<Wave> waves = new ArrayList<>(declared);
+        waves.add(everything("rest"));
+        return waves;
+    }
+
+    private static Wave everything(String name) {
+        return new Wave(name, Optional.empty(), Optional.of(100), Optional.empty(), false);
+    }
+}

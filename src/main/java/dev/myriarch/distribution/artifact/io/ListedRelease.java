@@ -1,0 +1,115 @@
+package dev.myriarch.distribution.artifact.io;
+
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.files.CacheDirectory;
+import dev.myriarch.lib.sigstore.BundleVerdict;
+import dev.myriarch.lib.sigstore.BundleVerifier;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A release whose files are named with their hashes in {@code checksums.txt}, which is signed. What
+ * it does not name, or names twice, is not fetched. Thread-safe.
+ */
+public final class ListedRelease {
+    private static final String LIST = "checksums.txt";
+    private static final int LIST_BYTES = 1 << 20;
+    private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) [ *](\\S+)");
+
+    private final ReleaseDownloadSite source;
+    private final CacheDirectory directory;
+    private final Fetcher.Signature signature;
+    private final String tag;
+
+    /**
+     * @param signature who has to have signed the list of this very release
+     * @param tag folder of the release below the source
+     */
+    public ListedRelease(
+            ReleaseDownloadSite source,
+            CacheDirectory directory,
+            Fetcher.Signature signature,
+            String tag) {
+        this.source = source;
+        this.directory = directory;
+        this.signature = signature;
+        this.tag = tag;
+    }
+
+    /** The list, after its signature was checked. */
+    public record Checksums(List<String> lines) {
+        public Checksums {
+            lines = List.copyOf(lines);
+        }
+
+        /** Empty also when there are two lines for the file, even equal ones. */
+        public Optional<String> of(String fileName) {
+            List<String> hashes =
+                    lines.stream()
+                            .map(LINE::matcher)
+                            .filter(Matcher::matches)
+                            .filter(line -> line.group(2).equals(fileName))
+                            .map(line -> line.group(1))
+                            .toList();
+            return hashes.size() == 1 ? Optional.of(hashes.getFirst()) : Optional.empty();
+        }
+    }
+
+    /** Reads the list and checks who signed it. */
+    public Checksums checksums() throws FetchException {
+        byte[] list = source.small(url(LIST), LIST_BYTES);
+        byte[] bundle =
+                source.small(url(LIST + ".sigstore.json"), BundleVerifier.MAXIMUM_BUNDLE_BYTES);
+        BundleVerdict verdict = signature.verify(Sha256.digest(list), bundle, tag);
+        if (verdict instanceof BundleVerdict.Refused(String reason)) {
+            throw FetchException.refused(
+                    "the signature of %s %s was rejected: %s".formatted(LIST, tag, reason));
+        }
+        return new Checksums(new String(list, StandardCharsets.UTF_8).lines().toList());
+    }
+
+    /** Fetches a file unless it is in the folder; only the content that the list names counts. */
+    public CacheDirectory.Kept fetch(String fileName, Checksums checksums) throws FetchException {
+        String sha256 =
+                checksums
+                        .of(fileName)
+                        .orElseThrow(() ->
+                                FetchException.refused(
+                                        "%s does not have one line for %s"
+                                                .formatted(LIST, fileName)));
+        try {
+            Optional<CacheDirectory.Kept> here = directory.verified(sha256);
+            return here.isPresent() ? here.get() : load(fileName, sha256);
+        } catch (IOException e) {
+            throw FetchException.missing(
+                    fileName + " cannot be stored: check the disk that holds artifacts.dir", e);
+        }
+    }
+
+    private CacheDirectory.Kept load(String fileName, String sha256)
+            throws IOException, FetchException {
+        Path download = directory.newDownload();
+        try {
+            Download.Content content =
+                    new Download(source, directory, url(fileName), () -> {}).to(download);
+            if (!content.sha256().equals(sha256)) {
+                throw FetchException.refused(
+                        "%s does not match the checksum in %s".formatted(fileName, LIST));
+            }
+            directory.keep(download, sha256);
+            return new CacheDirectory.Kept(sha256, content.bytes());
+        } finally {
+            Files.deleteIfExists(download);
+        }
+    }
+
+    private String url(String fileName) {
+        return "%s/%s/%s".formatted(source.baseUrl().replaceFirst("/+$", ""), tag, fileName);
+    }
+}

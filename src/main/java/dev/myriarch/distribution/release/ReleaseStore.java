@@ -1,0 +1,31 @@
+package dev.myriarch.distribution.release;
+
+import dev.myriarch.lib.base.SemanticVersion;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The stored releases. Thread-safe. */
+public interface ReleaseStore {
+    /**
+     * Stores a release. One that is known gets what was published meanwhile (assets, changes), and
+     * keeps when it was found and who acknowledged it.
+     *
+     * @return true when it was not known
+     */
+    boolean put(Release release, Instant now);
+
+    Optional<Release> find(String distribution, SemanticVersion version);
+
+    /** The highest version that is no preview and has files: the first ones come after the tag. */
+    Optional<SemanticVersion> newestStable(String distribution);
+
+    /** The releases of a distribution, the highest version first. */
+    List<Release> list(String distribution);
+
+    /** Above {@code from} up to {@code to}, the highest version first. */
+    List<Release> between(String distribution, SemanticVersion from, SemanticVersion to);
+
+    /** False when there is no such release or somebody acknowledged it before. */
+    boolean acknowledge(String distribution, SemanticVersion version, String by, Instant now);
+}

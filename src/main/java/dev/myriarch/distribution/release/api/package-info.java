@@ -1,0 +1,8 @@
+/**
+ * REST handlers for releases, their impact on fleets, and outdated fleets. Start with {@link
+ * ReleaseHandlers}.
+ */
+@NullMarked
+package dev.myriarch.distribution.release.api;
+
+import org.jspecify.annotations.NullMarked;

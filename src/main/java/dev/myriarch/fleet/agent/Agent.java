@@ -1,0 +1,28 @@
+package dev.myriarch.fleet.agent;
+
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.AgentKind;
+import java.time.Instant;
+import java.util.Objects;
+
+/** Everything that is stored of one agent, grouped by who writes it. */
+public record Agent(
+        AgentId id,
+        AgentKind kind,
+        Description description,
+        Connection connection,
+        Reported reported,
+        Assignment assignment,
+        String credential,
+        Instant createdAt,
+        Upkeep upkeep,
+        AgentLinks links) {
+    public Agent {
+        Objects.requireNonNull(id, "id");
+        Objects.requireNonNull(kind, "kind");
+        Objects.requireNonNull(credential, "credential");
+        Objects.requireNonNull(createdAt, "createdAt");
+        Objects.requireNonNull(upkeep, "upkeep");
+        Objects.requireNonNull(links, "links");
+    }
+}

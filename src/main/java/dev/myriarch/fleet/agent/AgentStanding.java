@@ -1,0 +1,12 @@
+package dev.myriarch.fleet.agent;
+
+/**
+ * How an agent is, as lists filter and count it.
+ *
+ * @param cause why, in words that agents with the same trouble share; empty when there is nothing
+ * @param updater of a collector: none, ready, updating, failed, rolled_back
+ */
+public record AgentStanding(AgentState state, String cause, String updater) {
+    /** Of an agent of which nothing is known. */
+    public static final AgentStanding UNKNOWN = new AgentStanding(AgentState.OK, "", "none");
+}

@@ -1,0 +1,18 @@
+package dev.myriarch.fleet.agent;
+
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+
+/**
+ * Why a configuration is marked as failed. It is kept apart from the agent's last status, which a
+ * supervisor replaces when it rolls back.
+ *
+ * @param error the agent's message, redacted; empty when it gave none
+ * @param at when the agent reported the failure
+ */
+public record ConfigFailure(ConfigHash hash, String error, Instant at) {
+    /** The collector's own last error; empty when the agent gave none. */
+    public String cause() {
+        return ShortCause.of(error);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.myriarch.fleet.agent;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Where a collector's failure has to be fixed, and the next step. It follows from the {@link
+ * ShortCause} alone, so agents with the same cause share it.
+ */
+public record FailureAdvice(Origin origin, String text) {
+    /** Where the fault is. */
+    public enum Origin {
+        HOST,
+        GIT,
+        UNKNOWN;
+
+        /** Text in the API. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private record Rule(Pattern cause, Origin origin, String text) {
+        Rule(String cause, Origin origin, String text) {
+            this(Pattern.compile(cause, Pattern.CASE_INSENSITIVE), origin, text);
+        }
+    }
+
+    private static final String LOG =
+            "Read agent.log in the supervisor's storage directory (Linux installer:"
+                    + " /var/lib/otelcol/supervisor; on Kubernetes, the pod's log).";
+
+    private static final String CANNOT_TELL =
+            "The error does not show whether the host or Git is at fault. ";
+
+    /** How collectors report a required setting without a value. */
+    static final String EMPTY_SETTING =
+            "requires a non-empty|must (?:be specified|not be empty|be set|be non-empty)|cannot be empty|is required";
+
+    /** The first match counts. Each operating system error is followed by its Windows wording. */
+    private static final List<Rule> RULES =
+            List.of(
+                    new Rule(
+                            "^unknown \\w+ type ",
+                            Origin.GIT,
+                            "Fault in Git: this collector distribution has no such component. Correct the name, or install a distribution that has it."),
+                    new Rule(
+                            "no space left on device|disk quota exceeded|not enough space on the disk",
+                            Origin.HOST,
+                            "Fault on the host: the disk is full. Free space and restart the supervisor."),
+                    new Rule(
+                            "already in use|only one usage of each socket address",
+                            Origin.HOST,
+                            "Fault on the host: another process uses the port. Stop that process, or choose another port in Git."),
+                    new Rule(
+                            "cannot assign requested address|address is not valid in its context",
+                            Origin.HOST,
+                            "Fault on the host: it does not have the address to listen on. Bring up the interface, or change the endpoint in Git."),
+                    new Rule(
+                            "permission denied|operation not permitted|read-only file system|access is denied|forbidden by its access permissions",
+                            Origin.HOST,
+                            "Fault on the host: the collector's user lacks a permission. Grant it, or choose another path or port in Git."),
+                    new Rule(
+                            "no such file or directory|cannot find the (?:file|path) specified",
+                            Origin.HOST,
+                            "Fault on the host: a file or directory is missing. Create it, or correct the path in Git."),
+                    new Rule(
+                            "unset environment variable",
+                            Origin.HOST,
+                            "Fault on the host: an environment variable is not set. Set it for the supervisor's service and restart the service."),
+                    new Rule(
+                            EMPTY_SETTING,
+                            Origin.UNKNOWN,
+                            CANNOT_TELL
+                                    + "A required setting is empty: if Git takes it from ${env:…}, the host lacks that variable; otherwise set it in Git."),
+                    new Rule(
+                            "exit code[ =]-1\\b|out of memory|cannot allocate memory",
+                            Origin.UNKNOWN,
+                            CANNOT_TELL
+                                    + "The collector was killed or ran out of memory. Check the kernel log for the OOM killer, and the memory limit."),
+                    new Rule(
+                            "^Agent (?:process )?exited unexpectedly",
+                            Origin.UNKNOWN,
+                            "The supervisor did not send the collector's error, so the fault can be on the host or in Git. "
+                                    + LOG
+                                    + " With agent.collector_crash_log_snippet_kib the supervisor sends it."),
+                    new Rule(
+                            "^Config apply timeout exceeded",
+                            Origin.UNKNOWN,
+                            CANNOT_TELL
+                                    + "The collector did not become healthy in time. Check its health and the host's free disk space. "
+                                    + LOG),
+                    new Rule(
+                            "^(?:receivers|processors|exporters|connectors|extensions|service)::|unable to parse OTTL|not valid YAML|telemetry type is not supported|used as (?:exporter|receiver) in|cycle detected",
+                            Origin.GIT,
+                            "Fault in Git: the collector rejects the configuration."));
+
+    /** For the cause of a failed configuration, which may be empty. */
+    public static FailureAdvice of(String cause) {
+        FailureAdvice advice =
+                match(cause).orElse(new FailureAdvice(Origin.UNKNOWN, CANNOT_TELL + LOG));
+        String next =
+                switch (advice.origin) {
+                    case GIT -> "Commit a fix; the next revision is offered automatically.";
+                    case HOST, UNKNOWN ->
+                            "After a fix on the host, resync the agent to offer the configuration again.";
+                };
+        return new FailureAdvice(advice.origin, advice.text + " " + next);
+    }
+
+    /**
+     * For the cause of an agent in this state. Empty for a state that is no failure of the
+     * collector, and for an unhealthy collector whose cause is not known here.
+     */
+    public static Optional<FailureAdvice> of(AgentState state, String cause) {
+        if (state == AgentState.CONFIG_FAILED) {
+            return Optional.of(of(cause));
+        }
+        // The error of a running component names it first, and can be the response of a backend.
+        boolean isOfComponent = cause.startsWith("exporter:") || cause.startsWith("receiver:");
+        return state == AgentState.UNHEALTHY && !isOfComponent ? match(cause) : Optional.empty();
+    }
+
+    private static Optional<FailureAdvice> match(String cause) {
+        return RULES.stream()
+                .filter(rule -> rule.cause().matcher(cause).find())
+                .findFirst()
+                .map(rule -> new FailureAdvice(rule.origin(), rule.text()));
+    }
+}

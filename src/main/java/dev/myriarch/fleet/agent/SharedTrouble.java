@@ -1,0 +1,20 @@
+package dev.myriarch.fleet.agent;
+
+import dev.myriarch.platform.domain.AgentId;
+import java.util.List;
+
+/**
+ * What is wrong with collectors for one and the same reason.
+ *
+ * @param cause empty when the state says it all
+ * @param agents how many there are
+ * @param examples a few of them, by host name
+ */
+public record SharedTrouble(AgentState state, String cause, long agents, List<Example> examples) {
+    public SharedTrouble {
+        examples = List.copyOf(examples);
+    }
+
+    /** One agent. */
+    public record Example(AgentId id, String hostName) {}
+}

@@ -1,0 +1,289 @@
+package dev.myriarch.fleet.agent.api;
+
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentEvent;
+import dev.myriarch.fleet.agent.AgentFacets;
+import dev.myriarch.fleet.agent.AgentHeatmap;
+import dev.myriarch.fleet.agent.AgentPage;
+import dev.myriarch.fleet.agent.AgentStanding;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.agent.ConfigProof;
+import dev.myriarch.fleet.agent.Description;
+import dev.myriarch.fleet.agent.SharedTrouble;
+import dev.myriarch.fleet.agent.Upkeep;
+import dev.myriarch.fleet.gitops.model.FleetMatcher;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.gen.ActionDto;
+import dev.myriarch.platform.gen.AgentDetailDto;
+import dev.myriarch.platform.gen.AgentEventDto;
+import dev.myriarch.platform.gen.AgentFacetsDto;
+import dev.myriarch.platform.gen.AgentHeatmapDto;
+import dev.myriarch.platform.gen.AgentHeatmapFleetDto;
+import dev.myriarch.platform.gen.AgentNameDto;
+import dev.myriarch.platform.gen.AgentSummaryDto;
+import dev.myriarch.platform.gen.AgentSummaryPageDto;
+import dev.myriarch.platform.gen.ComponentSetDto;
+import dev.myriarch.platform.gen.ConfigDifferenceDto;
+import dev.myriarch.platform.gen.ConfigProofDto;
+import dev.myriarch.platform.gen.FacetCountDto;
+import dev.myriarch.platform.gen.IdentityConflictDto;
+import dev.myriarch.platform.gen.RolloutTargetDto;
+import dev.myriarch.platform.gen.SharedTroubleDto;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Turns agents into bodies of the API. */
+final class AgentBodies {
+    /** The columns of a CSV file. */
+    static final List<String> COLUMNS =
+            List.of(
+                    "hostname",
+                    "id",
+                    "kind",
+                    "fleetName",
+                    "state",
+                    "cause",
+                    "status",
+                    "health",
+                    "configSync",
+                    "version",
+                    "targetVersion",
+                    "updater",
+                    "osType",
+                    "arch",
+                    "lastSeenAt",
+                    "firstSeenAt",
+                    "site",
+                    "labels");
+
+    private AgentBodies() {}
+
+    /**
+     * What is known of agents apart from their own rows.
+     *
+     * @param newest the newest stable release, when one is known
+     * @param nearest the fleet that an agent without one nearly belongs to, in words
+     */
+    record Surroundings(
+            Optional<SemanticVersion> newest,
+            Map<AgentId, AgentStanding> standings,
+            Function<Agent, Optional<String>> nearest) {
+        AgentStanding standing(Agent agent) {
+            return standings.getOrDefault(agent.id(), AgentStanding.UNKNOWN);
+        }
+    }
+
+    static AgentSummaryPageDto page(AgentPage page, Surroundings around) {
+        return new AgentSummaryPageDto(
+                page.items().stream().map(agent -> summary(agent, around)).toList(),
+                page.total(),
+                page.limit(),
+                page.offset());
+    }
+
+    static AgentSummaryDto summary(Agent agent, Surroundings around) {
+        AgentStanding standing = around.standing(agent);
+        Description description = agent.description();
+        Optional<Boolean> healthy = agent.reported().healthy();
+        return new AgentSummaryDto(
+                agent.id().uuid(),
+                agent.kind().text(),
+                description.hostName(),
+                description.serviceName(),
+                description.version(),
+                OutdatedCollectors.is(agent, around.newest()),
+                description.osType(),
+                description.attribute("host.arch"),
+                ReportedBodies.status(agent.connection()),
+                agent.connection().lastSeenAt(),
+                agent.createdAt(),
+                healthy,
+                healthy.filter(_ -> agent.connection().online())
+                        .map(well -> well ? "healthy" : "unhealthy")
+                        .orElse("unknown"),
+                agent.assignment().fleet(),
+                agent.assignment().sync(),
+                proof(agent).map(ConfigProof::result).orElse(ConfigProof.Result.UNKNOWN).text(),
+                standing.state().text(),
+                standing.updater(),
+                agent.assignment().targetVersion(),
+                site(description),
+                new TreeMap<>(description.labels()),
+                agent.links().updater().isPresent(),
+                cause(agent, around));
+    }
+
+    static Optional<String> cause(Agent agent, Surroundings around) {
+        return AgentCause.of(agent, around.standing(agent), around.nearest());
+    }
+
+    private static Map<String, String> site(Description description) {
+        Map<String, String> site = new TreeMap<>();
+        Stream.of(description.nonIdentifying(), description.identifying())
+                .flatMap(attributes -> attributes.entrySet().stream())
+                .filter(attribute -> attribute.getKey().startsWith("site."))
+                .forEach(attribute -> site.put(attribute.getKey(), attribute.getValue()));
+        return site;
+    }
+
+    /**
+     * @param partner the updater of a collector, or the collector of an updater
+     * @param targets the agent in rollouts that are under way
+     * @param actions what an operator may do to it now
+     */
+    static AgentDetailDto detail(
+            Agent agent,
+            Optional<Agent> partner,
+            Surroundings around,
+            List<RolloutTargetDto> targets,
+            List<ActionDto> actions) {
+        return new AgentDetailDto(
+                ReportedBodies.agent(agent, partner),
+                summary(agent, around),
+                agent.assignment().sync(),
+                OutdatedCollectors.is(agent, around.newest()),
+                around.newest().map(SemanticVersion::toString),
+                Capabilities.names(agent.description().capabilities()),
+                targets,
+                partner.map(linked -> summary(linked, around)),
+                UpdaterBodies.isActive(agent, partner),
+                proofOf(agent),
+                ReportedBodies.present(agent.links().refusal()),
+                UpdaterBodies.attempt(agent, partner),
+                agent.upkeep().restartRequested(),
+                agent.upkeep().resyncRequested(),
+                agent.upkeep().conflict().map(AgentBodies::conflict),
+                actions,
+                FailureBodies.failure(agent),
+                FailureBodies.advice(agent, around.standing(agent)));
+    }
+
+    static ComponentSetDto components(ConfigHash set, Map<String, List<String>> components) {
+        Map<String, Map<String, Value.Mapping>> kinds = new TreeMap<>();
+        components.forEach((kind, types) ->
+                types.forEach(type ->
+                        kinds.computeIfAbsent(kind, _ -> new TreeMap<>())
+                                .put(type, Value.emptyMapping())));
+        Map<String, Value.Mapping> bodies = new TreeMap<>();
+        kinds.forEach((kind, types) -> bodies.put(kind, new Value.Mapping(new TreeMap<>(types))));
+        return new ComponentSetDto(set.hex(), bodies);
+    }
+
+    private static IdentityConflictDto conflict(Upkeep.Conflict conflict) {
+        return new IdentityConflictDto(
+                conflict.at(), conflict.count(), conflict.reason(), conflict.isQuarantine());
+    }
+
+    private static Optional<ConfigProof> proof(Agent agent) {
+        return agent.reported().proofOf(agent.assignment().desired());
+    }
+
+    private static ConfigProofDto proofOf(Agent agent) {
+        return proof(agent)
+                .map(AgentBodies::proofBody)
+                .orElseGet(() ->
+                        new ConfigProofDto(
+                                ConfigProof.Result.UNKNOWN.text(),
+                                Optional.empty(),
+                                List.of(),
+                                List.of()));
+    }
+
+    static ConfigProofDto proofBody(ConfigProof proof) {
+        return new ConfigProofDto(
+                proof.result().text(),
+                Optional.of(proof.reason()).filter(reason -> !reason.isEmpty()),
+                differences(proof),
+                proof.leftOut());
+    }
+
+    private static List<ConfigDifferenceDto> differences(ConfigProof proof) {
+        return proof.differences().stream()
+                .map(difference ->
+                        new ConfigDifferenceDto(
+                                difference.path(), difference.offered(), difference.reported()))
+                .toList();
+    }
+
+    static AgentEventDto event(AgentStore.StoredEvent stored) {
+        AgentEvent event = stored.event();
+        return new AgentEventDto(
+                stored.id(),
+                event.agent().uuid(),
+                event.at(),
+                event.type(),
+                event.severity(),
+                event.text(),
+                Optional.of(event.details()).filter(details -> !details.entries().isEmpty()));
+    }
+
+    /** Agents of a fleet together; the fleet with the worst agent first. */
+    static AgentHeatmapDto heatmap(AgentHeatmap heatmap) {
+        Map<String, List<AgentHeatmap.Cell>> fleets = new LinkedHashMap<>();
+        heatmap.cells()
+                .forEach(cell ->
+                        fleets.computeIfAbsent(cell.fleet(), _ -> new ArrayList<>()).add(cell));
+        return new AgentHeatmapDto(
+                heatmap.total(),
+                fleets.entrySet().stream()
+                        .map(fleet ->
+                                new AgentHeatmapFleetDto(
+                                        fleet.getKey(),
+                                        fleet.getValue().stream()
+                                                .map(cell -> cell.id().uuid())
+                                                .toList(),
+                                        fleet.getValue().stream()
+                                                .map(AgentHeatmap.Cell::hostName)
+                                                .toList(),
+                                        fleet.getValue().stream()
+                                                .map(cell -> cell.state().text())
+                                                .toList()))
+                        .toList());
+    }
+
+    static AgentFacetsDto facets(AgentFacets facets) {
+        return new AgentFacetsDto(
+                facets.total(),
+                counts(facets, "status"),
+                counts(facets, "health"),
+                counts(facets, "kind"),
+                counts(facets, "version"),
+                counts(facets, "fleet"),
+                counts(facets, "osType"),
+                counts(facets, "site.type"),
+                counts(facets, "site.country"),
+                counts(facets, "configSync"),
+                counts(facets, "configProof"),
+                counts(facets, "state"),
+                counts(facets, "cause"),
+                counts(facets, "updater"));
+    }
+
+    /** With the fleets that an ambiguous agent would belong to. */
+    static SharedTroubleDto trouble(SharedTrouble trouble) {
+        return new SharedTroubleDto(
+                trouble.state().text(),
+                trouble.cause(),
+                trouble.agents(),
+                FleetMatcher.namesIn(trouble.cause()),
+                trouble.examples().stream()
+                        .map(each -> new AgentNameDto(each.id().uuid(), each.hostName()))
+                        .toList(),
+                FailureBodies.advice(trouble.state(), trouble.cause()));
+    }
+
+    private static List<FacetCountDto> counts(AgentFacets facets, String dimension) {
+        return facets.dimensions().getOrDefault(dimension, List.of()).stream()
+                .map(count -> new FacetCountDto(count.value(), count.count()))
+                .toList();
+    }
+}

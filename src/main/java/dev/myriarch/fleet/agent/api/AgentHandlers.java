@@ -1,0 +1,312 @@
+package dev.myriarch.fleet.agent.api;
+
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentAction;
+import dev.myriarch.fleet.agent.AgentFacets;
+import dev.myriarch.fleet.agent.AgentHeatmap;
+import dev.myriarch.fleet.agent.AgentPage;
+import dev.myriarch.fleet.agent.AgentQuery;
+import dev.myriarch.fleet.agent.AgentState;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.agent.AgentStore.StoredEvent;
+import dev.myriarch.fleet.agent.ListPosition;
+import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.fleet.agent.SharedTrouble;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.Feed;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Transactions;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.lib.http.rest.ApiRequest;
+import dev.myriarch.lib.http.rest.ApiResponse;
+import dev.myriarch.lib.http.rest.ListFile;
+import dev.myriarch.lib.http.rest.ListFormat;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.audit.AuditLog;
+import dev.myriarch.platform.auth.Caller;
+import dev.myriarch.platform.cluster.EventBus;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.AgentEventListDto;
+import dev.myriarch.platform.gen.AgentFacetsDto;
+import dev.myriarch.platform.gen.AgentSummaryDto;
+import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.Query;
+import dev.myriarch.platform.gen.RolloutTargetDto;
+import dev.myriarch.platform.gen.SharedTroubleDto;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The agents as the API shows them. Thread-safe. */
+public final class AgentHandlers {
+    /** Causes that the overview shows at most. */
+    private static final int TROUBLES = 20;
+
+    /** Agents that one picture shows; more cells than that nobody tells apart. */
+    private static final int MAPPED = 2_000;
+
+    private final AgentStore agents;
+    private final VisibleAgents visible;
+    private final AgentConfigs configs;
+    private final AgentActions actions;
+    private final Others others;
+
+    /** What an action of an operator writes to, all or nothing. */
+    public record ActionStores(AgentStore agents, AuditLog audit) {}
+
+    /**
+     * What other capabilities know.
+     *
+     * @param rendered the text of a configuration that the server rendered
+     * @param nearestFleet the fleet that an unassigned agent nearly matches, and what is missing
+     * @param newest the newest stable release of collectors, when one is known
+     * @param targets an agent in rollouts that are under way
+     * @param stopped why an administrator has stopped all changes; empty while they are allowed
+     * @param redactor that of the reports, so that equal secrets look equal in comparisons
+     */
+    public record Others(
+            Function<ConfigHash, Optional<byte[]>> rendered,
+            Function<Agent, Optional<String>> nearestFleet,
+            Supplier<Optional<SemanticVersion>> newest,
+            Function<Agent, List<RolloutTargetDto>> targets,
+            Supplier<Optional<String>> stopped,
+            SecretRedactor redactor) {}
+
+    public AgentHandlers(
+            AgentStore agents,
+            Others others,
+            EventBus bus,
+            Transactions<ActionStores> transactions,
+            InstantSource clock) {
+        this.agents = agents;
+        this.others = others;
+        visible = new VisibleAgents(agents);
+        configs = new AgentConfigs(agents, others.rendered(), others.redactor());
+        actions = new AgentActions(transactions, bus, clock, others.stopped());
+    }
+
+    public Map<Operation, ApiHandler> handlers() {
+        return Map.ofEntries(
+                Map.entry(Operation.LIST_AGENTS, this::list),
+                Map.entry(Operation.GET_AGENT_FACETS, this::facets),
+                Map.entry(Operation.GET_AGENT_HEATMAP, this::heatmap),
+                Map.entry(Operation.GET_AGENT, this::get),
+                Map.entry(Operation.LIST_AGENT_EVENTS, this::events),
+                Map.entry(Operation.GET_AGENT_EFFECTIVE_CONFIG, this::effectiveConfig),
+                Map.entry(Operation.GET_AGENT_DESIRED_CONFIG, this::desiredConfig),
+                Map.entry(Operation.GET_AGENT_CONFIG_DIFF, this::compareConfigs),
+                Map.entry(Operation.GET_AGENT_COMPONENTS, this::components),
+                Map.entry(Operation.RESTART_AGENT, action(AgentAction.RESTART)),
+                Map.entry(Operation.RESYNC_AGENT, action(AgentAction.RESYNC)),
+                Map.entry(Operation.REENROLL_AGENT, action(AgentAction.REENROLL)),
+                Map.entry(
+                        Operation.DELETE_AGENT,
+                        request -> actions.delete(visible.changeable(request), request)));
+    }
+
+    private ApiHandler action(AgentAction action) {
+        return request -> actions.run(action, visible.changeable(request), request);
+    }
+
+    /** Counts of all agents, for the overview. */
+    public AgentFacetsDto overview(FleetScope fleets) {
+        return AgentBodies.facets(agents.facets(AgentQuery.all().within(fleets)));
+    }
+
+    /** Counts of collectors alone. */
+    public AgentFacetsDto collectors(FleetScope fleets) {
+        return AgentBodies.facets(
+                agents.facets(AgentQuery.ofKinds(List.of("collector")).within(fleets)));
+    }
+
+    /** What is wrong with collectors, those with the same cause together; the worst first. */
+    public List<SharedTroubleDto> troubles(FleetScope fleets) {
+        return agents.troubles(TROUBLES, fleets).stream()
+                .map(this::withNearestFleet)
+                .map(AgentBodies::trouble)
+                .toList();
+    }
+
+    /** Why the agent is in its state, as the agent list shows it. */
+    public Optional<String> cause(Agent agent) {
+        return AgentBodies.cause(agent, around(List.of(agent)));
+    }
+
+    /** Of collectors that no fleet matches, the first one stands for the others. */
+    private SharedTrouble withNearestFleet(SharedTrouble trouble) {
+        if (trouble.state() != AgentState.NO_FLEET) {
+            return trouble;
+        }
+        return trouble.examples().stream()
+                .findFirst()
+                .flatMap(example -> agents.find(example.id()))
+                .flatMap(others.nearestFleet())
+                .map(nearest ->
+                        new SharedTrouble(
+                                trouble.state(), nearest, trouble.agents(), trouble.examples()))
+                .orElse(trouble);
+    }
+
+    private AgentBodies.Surroundings around(List<Agent> shown) {
+        return around(shown, others.newest().get());
+    }
+
+    private AgentBodies.Surroundings around(List<Agent> shown, Optional<SemanticVersion> newest) {
+        return new AgentBodies.Surroundings(
+                newest,
+                agents.standings(shown.stream().map(Agent::id).toList()),
+                others.nearestFleet());
+    }
+
+    private ApiResponse list(ApiRequest request) {
+        Query query = request.required(Query.class);
+        Optional<SemanticVersion> newest = others.newest().get();
+        FleetScope fleets = VisibleAgents.fleets(request);
+        Optional<AgentQuery> wanted =
+                AgentQueries.list(query, outdated -> versions(outdated, newest))
+                        .map(each -> each.within(fleets));
+        ListFormat format = ListFormat.of(query.text("format"), request.header("Accept"));
+        Optional<ListPosition> after = AgentQueries.after(query, format);
+        if (format != ListFormat.JSON) {
+            List<AgentId> ids = wanted.map(agents::matching).orElse(List.of());
+            return ListFile.of(
+                    format,
+                    "agents-" + ids.size(),
+                    AgentBodies.COLUMNS,
+                    ListFile.byKeys(
+                            ids,
+                            request.attribute(Caller.class)
+                                    .map(Caller::stillValid)
+                                    .orElse(() -> true),
+                            piece -> rows(piece, fleets)));
+        }
+        AgentPage page =
+                wanted.map(each ->
+                                after.isPresent()
+                                        ? agents.listAfter(each, after.get())
+                                        : agents.list(each))
+                        .orElseGet(() ->
+                                new AgentPage(
+                                        List.of(),
+                                        0,
+                                        query.integer("limit"),
+                                        query.integer("offset")));
+        return ApiResponse.json(AgentBodies.page(page, around(page.items(), newest)).toValue());
+    }
+
+    /** An agent may have moved to a hidden fleet since the download began. */
+    private Map<AgentId, Value.Mapping> rows(List<AgentId> ids, FleetScope fleets) {
+        List<Agent> found = agents.findBriefly(ids);
+        AgentBodies.Surroundings around = around(found);
+        return found.stream()
+                .map(agent -> AgentBodies.summary(agent, around))
+                .filter(row -> fleets.sees(row.fleetName().orElse("")))
+                .collect(Collectors.toMap(row -> new AgentId(row.id()), AgentSummaryDto::toValue));
+    }
+
+    private ApiResponse facets(ApiRequest request) {
+        AgentFacets facets =
+                counted(request).map(agents::facets).orElseGet(() -> new AgentFacets(Map.of(), 0));
+        return ApiResponse.json(AgentBodies.facets(facets).toValue());
+    }
+
+    private ApiResponse heatmap(ApiRequest request) {
+        AgentHeatmap heatmap =
+                counted(request)
+                        .map(each -> agents.map(each, MAPPED))
+                        .orElseGet(() -> new AgentHeatmap(List.of(), 0));
+        return ApiResponse.json(AgentBodies.heatmap(heatmap).toValue());
+    }
+
+    /** Whom facets and the heat map count; empty when nobody can match. */
+    private Optional<AgentQuery> counted(ApiRequest request) {
+        return AgentQueries.facets(
+                        request.required(Query.class),
+                        outdated -> versions(outdated, others.newest().get()))
+                .map(each -> each.within(VisibleAgents.fleets(request)));
+    }
+
+    /** There are few versions, however many agents there are. */
+    private List<String> versions(boolean outdated, Optional<SemanticVersion> newest) {
+        return OutdatedCollectors.versions(outdated, agents.collectorVersions(), newest);
+    }
+
+    private ApiResponse get(ApiRequest request) {
+        Agent agent = visible.agent(request);
+        Optional<Agent> partner =
+                agent.links().updater().or(agent.links()::collector).flatMap(agents::find);
+        return ApiResponse.json(
+                AgentBodies.detail(
+                                agent,
+                                partner,
+                                around(Stream.concat(Stream.of(agent), partner.stream()).toList()),
+                                others.targets().apply(agent),
+                                actions.of(agent))
+                        .toValue());
+    }
+
+    private ApiResponse components(ApiRequest request) {
+        Agent agent = visible.agent(request);
+        ConfigHash set =
+                agent.reported()
+                        .components()
+                        .map(Reported.Components::set)
+                        .orElseThrow(() ->
+                                new MyriarchException(
+                                        ErrorCode.NOT_FOUND,
+                                        "the agent has not reported its components"));
+        return request.unlessKnown(
+                List.of(set),
+                () ->
+                        ApiResponse.json(
+                                AgentBodies.components(set, agents.components(set).orElse(Map.of()))
+                                        .toValue()));
+    }
+
+    private ApiResponse events(ApiRequest request) {
+        Agent agent = visible.agent(request);
+        int limit = request.required(Query.class).integer("limit");
+        Optional<Long> before =
+                request.required(Query.class)
+                        .text("before")
+                        .map(Long::valueOf)
+                        .filter(event -> event > 0);
+        Feed<StoredEvent> events =
+                Feed.of(agents.events(agent.id(), before, limit + 1), limit, StoredEvent::id);
+        return ApiResponse.json(
+                new AgentEventListDto(
+                                events.items().stream()
+                                        .filter(event ->
+                                                VisibleAgents.mayHear(request, event.event()))
+                                        .map(AgentBodies::event)
+                                        .toList(),
+                                events.nextBefore())
+                        .toValue());
+    }
+
+    private ApiResponse effectiveConfig(ApiRequest request) {
+        return configs.document(request, visible.agent(request), AgentConfigs.Source.EFFECTIVE);
+    }
+
+    private ApiResponse desiredConfig(ApiRequest request) {
+        return configs.document(request, visible.agent(request), source(request, "which"));
+    }
+
+    private ApiResponse compareConfigs(ApiRequest request) {
+        return configs.compare(
+                request, visible.agent(request), source(request, "from"), source(request, "to"));
+    }
+
+    private static AgentConfigs.Source source(ApiRequest request, String parameter) {
+        return AgentConfigs.Source.of(request.required(Query.class).text(parameter).orElseThrow());
+    }
+}

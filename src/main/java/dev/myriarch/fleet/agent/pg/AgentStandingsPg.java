@@ -1,0 +1,110 @@
+package dev.myriarch.fleet.agent.pg;
+
+import dev.myriarch.fleet.agent.AgentStanding;
+import dev.myriarch.fleet.agent.AgentState;
+import dev.myriarch.fleet.agent.SharedTrouble;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Row;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.FleetScope;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/** How agents are, from the narrow rows of {@code agent_listing}. Thread-safe. */
+final class AgentStandingsPg {
+    private static final String OF =
+            "SELECT agent_id, state, cause, updater FROM agent_listing WHERE agent_id = ANY (?)";
+
+    private static final int EXAMPLES = 3;
+
+    /** One row for each example, so that a cause comes up to three times. */
+    static final String TROUBLES =
+            """
+            SELECT state, cause, agents, agent_id, host_name FROM (
+              SELECT state, cause, sum(agents)::bigint AS agents FROM agent_counts
+              WHERE kind = 'collector' AND state = ANY (?) AND (? OR fleet = ANY (?))
+              GROUP BY state, cause HAVING sum(agents) > 0
+              ORDER BY agents DESC, state, cause LIMIT ?) AS trouble
+            CROSS JOIN LATERAL (
+              SELECT agent_id, host_name FROM troubled_collectors
+              WHERE state = trouble.state AND hashtext(cause) = hashtext(trouble.cause)
+                AND cause = trouble.cause AND (? OR fleet = ANY (?))
+              ORDER BY lower(host_name), agent_id LIMIT ?) AS example
+            ORDER BY agents DESC, state, cause, lower(host_name), agent_id
+            """;
+
+    private static final List<String> TROUBLE =
+            Arrays.stream(AgentState.values())
+                    .filter(AgentState::isTrouble)
+                    .map(AgentState::text)
+                    .toList();
+
+    private final Jdbc jdbc;
+
+    AgentStandingsPg(Jdbc jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    Map<AgentId, AgentStanding> of(Collection<AgentId> ids) {
+        List<UUID> uuids = ids.stream().map(AgentId::uuid).toList();
+        Map<AgentId, AgentStanding> standings = new HashMap<>();
+        jdbc.list(
+                        OF,
+                        parameters -> parameters.uuids(uuids),
+                        row -> Map.entry(new AgentId(row.uuid("agent_id")), standing(row)))
+                .forEach(each -> standings.put(each.getKey(), each.getValue()));
+        return standings;
+    }
+
+    private static AgentStanding standing(Row row) {
+        return new AgentStanding(
+                AgentState.of(row.text("state")), row.text("cause"), row.text("updater"));
+    }
+
+    List<SharedTrouble> troubles(int limit, FleetScope fleets) {
+        List<SharedTrouble> rows =
+                jdbc.list(
+                        TROUBLES,
+                        parameters ->
+                                parameters
+                                        .texts(TROUBLE)
+                                        .bool(fleets.seesAll())
+                                        .texts(fleets.seen().orElse(Set.of()))
+                                        .integer(limit)
+                                        .bool(fleets.seesAll())
+                                        .texts(fleets.seen().orElse(Set.of()))
+                                        .integer(EXAMPLES),
+                        AgentStandingsPg::trouble);
+        List<SharedTrouble> troubles = new ArrayList<>();
+        for (SharedTrouble row : rows) {
+            SharedTrouble last = troubles.isEmpty() ? null : troubles.getLast();
+            if (last != null && last.state() == row.state() && last.cause().equals(row.cause())) {
+                List<SharedTrouble.Example> examples = new ArrayList<>(last.examples());
+                examples.addAll(row.examples());
+                troubles.set(
+                        troubles.size() - 1,
+                        new SharedTrouble(row.state(), row.cause(), row.agents(), examples));
+            } else {
+                troubles.add(row);
+            }
+        }
+        return troubles.stream().sorted(Comparator.comparing(SharedTrouble::state)).toList();
+    }
+
+    private static SharedTrouble trouble(Row row) {
+        return new SharedTrouble(
+                AgentState.of(row.text("state")),
+                row.text("cause"),
+                row.bigint("agents"),
+                List.of(
+                        new SharedTrouble.Example(
+                                new AgentId(row.uuid("agent_id")), row.text("host_name"))));
+    }
+}

@@ -1,0 +1,39 @@
+package dev.myriarch.fleet.assignment;
+
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetMatcher;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.sync.FleetLosses;
+import java.util.Optional;
+
+/** Holds every agent that has a fleet against the fleets of a revision. Thread-safe. */
+public final class RevisionLosses implements FleetLosses {
+    private final AgentScan agents;
+
+    public RevisionLosses(AgentStore agents, AssignmentStore assignments) {
+        this.agents = new AgentScan(agents, assignments);
+    }
+
+    @Override
+    public Losses of(Snapshot candidate) {
+        Losses[] losses = {Losses.NONE};
+        agents.each(agent -> {
+            Optional<String> before = agent.assignment().fleet();
+            if (before.isPresent()) {
+                losses[0] = losses[0].plus(before, fleet(candidate, agent), candidate);
+            }
+        });
+        return losses[0];
+    }
+
+    private static Optional<String> fleet(Snapshot candidate, Agent agent) {
+        AgentFacts facts = AgentFacts.of(candidate, agent);
+        return facts.isAssignable()
+                        && FleetMatcher.match(candidate.fleets(), facts.view())
+                                instanceof FleetMatcher.Match.Member(Fleet fleet)
+                ? Optional.of(fleet.name())
+                : Optional.empty();
+    }
+}

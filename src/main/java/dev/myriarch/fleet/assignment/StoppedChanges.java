@@ -1,0 +1,99 @@
+package dev.myriarch.fleet.assignment;
+
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds the agents for which Git still renders what a stopped rollout would have given them. Hashes
+ * of that rollout are not enough: a template can give every host its own. Thread-safe.
+ */
+public final class StoppedChanges {
+    private static final int MAX_CACHED = 100_000;
+
+    private final AgentStore agents;
+    private final ComponentSets components;
+    private final Baselines baselines;
+
+    /** The planner asks about the same agents until Git changes. */
+    private final Map<Question, Boolean> answers = new ConcurrentHashMap<>();
+
+    private record Question(String fleet, String stopped, Optional<String> good, ConfigHash hash) {}
+
+    public StoppedChanges(AgentStore agents, Baselines baselines) {
+        this.agents = agents;
+        this.components = new ComponentSets(agents);
+        this.baselines = baselines;
+    }
+
+    /**
+     * @param assigned what {@code evaluated} renders for agents of the fleet
+     */
+    public Set<AgentId> among(Snapshot evaluated, String fleet, Map<AgentId, ConfigHash> assigned) {
+        return assigned.isEmpty() ? Set.of() : among(baselines.before(evaluated), fleet, assigned);
+    }
+
+    Set<AgentId> among(AssignmentHistory history, String fleet, Map<AgentId, ConfigHash> assigned) {
+        Baseline baseline = history.fleets().getOrDefault(fleet, FleetHistory.NONE).current();
+        if (baseline.stop().isEmpty()) {
+            return Set.of();
+        }
+        String stopped = baseline.stop().get().revision();
+        Set<AgentId> found = new HashSet<>();
+        Map<AgentId, Question> open = new HashMap<>();
+        assigned.forEach((agent, hash) -> {
+            Question question = new Question(fleet, stopped, baseline.good(), hash);
+            Boolean known = answers.get(question);
+            if (known == null) {
+                open.put(agent, question);
+            } else if (known) {
+                found.add(agent);
+            }
+        });
+        if (answers.size() + open.size() > MAX_CACHED) {
+            answers.clear();
+        }
+        AgentScan.each(
+                agents,
+                List.copyOf(open.keySet()),
+                agent ->
+                        Optional.ofNullable(open.get(agent.id()))
+                                .filter(question -> isStopped(history, question, agent))
+                                .ifPresent(_ -> found.add(agent.id())));
+        return found;
+    }
+
+    private boolean isStopped(AssignmentHistory history, Question question, Agent agent) {
+        boolean isStopped =
+                renders(history, question.stopped(), question, agent)
+                        && question.good()
+                                .filter(good -> renders(history, good, question, agent))
+                                .isEmpty();
+        answers.merge(question, isStopped, Boolean::logicalOr);
+        return isStopped;
+    }
+
+    private boolean renders(
+            AssignmentHistory history, String revision, Question question, Agent agent) {
+        return history.revision(revision)
+                .flatMap(then ->
+                        then.fleet(question.fleet())
+                                .map(fleet ->
+                                        JoiningAgent.render(
+                                                then, fleet, agent, components.of(agent))))
+                .filter(result ->
+                        result instanceof RenderResult.Rendered rendered
+                                && rendered.hash().equals(question.hash()))
+                .isPresent();
+    }
+}

@@ -1,0 +1,138 @@
+package dev.myriarch.fleet.assignment;
+
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.IssueCode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Whether the configurations of agents fit another release of their collectors, by the descriptions
+ * of both. Thread-safe.
+ */
+public final class VersionFit {
+    private static final String VERSION = "service.version";
+
+    private final AgentStore agents;
+
+    public VersionFit(AgentStore agents) {
+        this.agents = agents;
+    }
+
+    /**
+     * @param issues what the other release refuses and the present one takes, with file and line
+     * @param oneWay what the present release refuses and the other one takes: a rollback would
+     *     leave agents with it
+     * @param unchecked components that nothing describes there, such as {@code receiver snmp}
+     */
+    public record Fit(List<String> issues, List<String> oneWay, List<String> unchecked) {
+        public Fit {
+            issues = List.copyOf(issues);
+            oneWay = List.copyOf(oneWay);
+            unchecked = List.copyOf(unchecked);
+        }
+    }
+
+    /** The findings so far. */
+    private record Found(Set<String> issues, Set<String> oneWay, Set<String> unchecked) {}
+
+    /** Agents with the same configuration and release, of which one is enough. */
+    private record Group(ConfigHash config, String version) {}
+
+    /**
+     * @param version without v
+     */
+    public Fit check(Snapshot snapshot, Fleet fleet, List<AgentId> members, String version) {
+        Found found = new Found(new LinkedHashSet<>(), new LinkedHashSet<>(), new TreeSet<>());
+        Set<Group> known = new HashSet<>();
+        AgentScan.each(
+                agents,
+                members,
+                agent -> {
+                    Optional<Group> group =
+                            agent.assignment()
+                                    .assigned()
+                                    .map(hash -> new Group(hash, agent.description().version()));
+                    if (group.filter(known::add).isPresent()) {
+                        check(snapshot, fleet, agent, version, found);
+                    }
+                });
+        return new Fit(
+                List.copyOf(found.issues()),
+                List.copyOf(found.oneWay()),
+                List.copyOf(found.unchecked()));
+    }
+
+    private static void check(
+            Snapshot snapshot, Fleet fleet, Agent agent, String version, Found found) {
+        // What its collector contains is known of the present release only.
+        AgentContext now = AgentFacts.of(snapshot, agent).context(Optional.empty());
+        Map<String, String> attributes = new HashMap<>(now.attributes());
+        attributes.put(VERSION, version);
+        AgentContext then =
+                new AgentContext(
+                        now.id(),
+                        attributes,
+                        now.parameters(),
+                        Optional.empty(),
+                        Optional.of(version));
+        RenderResult before = snapshot.render(fleet, now);
+        RenderResult after = snapshot.render(fleet, then);
+        if (after instanceof RenderResult.Rendered rendered) {
+            found.unchecked().addAll(rendered.unchecked());
+        }
+        found.issues().addAll(news(before, after));
+        found.oneWay().addAll(news(after, before));
+    }
+
+    /** What speaks against the second result and not against the first. */
+    private static List<String> news(RenderResult first, RenderResult second) {
+        return findings(first, second).stream()
+                .filter(finding -> finding.code() != IssueCode.DEPRECATED_COMPONENT)
+                .filter(finding ->
+                        all(first).stream()
+                                .noneMatch(each ->
+                                        each.code() == finding.code()
+                                                && each.origin().equals(finding.origin())))
+                .map(VersionFit::text)
+                .toList();
+    }
+
+    /** A warning is news only where both releases are described equally well. */
+    private static List<Finding> findings(RenderResult before, RenderResult after) {
+        return switch (after) {
+            case RenderResult.Failed failed ->
+                    failed.findings().stream().filter(Finding::isError).toList();
+            case RenderResult.Rendered rendered ->
+                    before instanceof RenderResult.Rendered present
+                                    && present.unchecked().equals(rendered.unchecked())
+                            ? rendered.warnings()
+                            : List.of();
+        };
+    }
+
+    private static List<Finding> all(RenderResult result) {
+        return switch (result) {
+            case RenderResult.Failed failed -> failed.findings();
+            case RenderResult.Rendered rendered -> rendered.warnings();
+        };
+    }
+
+    private static String text(Finding finding) {
+        return "%s (%s:%d)"
+                .formatted(finding.message(), finding.origin().file(), finding.origin().line());
+    }
+}

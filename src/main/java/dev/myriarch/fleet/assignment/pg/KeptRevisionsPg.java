@@ -1,0 +1,77 @@
+package dev.myriarch.fleet.assignment.pg;
+
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.lib.db.Jdbc;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The files of earlier revisions. A file that several revisions share is stored once. */
+final class KeptRevisionsPg {
+    private static final String NAMES = "SELECT revision FROM kept_revisions";
+
+    private static final String FILES =
+            """
+            SELECT file.path, f.body
+            FROM kept_revisions r, unnest(r.paths, r.hashes) AS file (path, hash)
+            JOIN kept_files f ON f.hash = file.hash
+            WHERE r.revision = ? ORDER BY file.path
+            """;
+
+    private static final String ADD_REVISION =
+            """
+            INSERT INTO kept_revisions (revision, paths, hashes)
+            SELECT ?, COALESCE(array_agg(path ORDER BY path), '{}'),
+              COALESCE(array_agg(sha256(body) ORDER BY path), '{}')
+            FROM gitops_files ON CONFLICT DO NOTHING
+            """;
+
+    private static final String ADD_FILES =
+            """
+            INSERT INTO kept_files (hash, body) SELECT sha256(body), body FROM gitops_files
+            ON CONFLICT DO NOTHING
+            """;
+
+    /** A rollout that a baseline does not include yet can make its revision good or stopped. */
+    private static final String DELETE_REVISIONS =
+            """
+            DELETE FROM kept_revisions k WHERE revision <> ?
+              AND NOT EXISTS (SELECT FROM fleet_baselines b WHERE k.revision IN (b.good_revision, b.stopped_revision))
+              AND revision NOT IN (SELECT r.to_ref
+                FROM gitops_objects o LEFT JOIN fleet_baselines b ON b.fleet = o.name
+                JOIN rollouts r ON r.fleet = o.name AND r.kind = 'config'
+                  AND (r.created_at, r.id) > (COALESCE(b.counted_at, '-infinity'), b.counted_rollout)
+                WHERE o.kind = 'Fleet')
+            """;
+
+    private static final String DELETE_FILES =
+            """
+            DELETE FROM kept_files f
+            WHERE NOT EXISTS (SELECT FROM (SELECT unnest(hashes) FROM kept_revisions) AS used (hash) WHERE used.hash = f.hash)
+            """;
+
+    private KeptRevisionsPg() {}
+
+    static Set<String> names(Jdbc jdbc) {
+        return Set.copyOf(jdbc.list(NAMES, Jdbc.Binder.NONE, row -> row.text("revision")));
+    }
+
+    static Optional<List<RepositoryFile>> files(Jdbc jdbc, String revision) {
+        return Optional.of(
+                        jdbc.list(
+                                FILES,
+                                parameters -> parameters.text(revision),
+                                row -> new RepositoryFile(row.text("path"), row.bytes("body"))))
+                .filter(files -> !files.isEmpty());
+    }
+
+    /** Also deletes what is no longer needed. The caller holds the lock of the applied revision. */
+    static void keepApplied(Jdbc transaction, String revision) {
+        if (transaction.update(ADD_REVISION, parameters -> parameters.text(revision)) == 1) {
+            transaction.update(ADD_FILES, Jdbc.Binder.NONE);
+        }
+        if (transaction.update(DELETE_REVISIONS, parameters -> parameters.text(revision)) > 0) {
+            transaction.update(DELETE_FILES, Jdbc.Binder.NONE);
+        }
+    }
+}

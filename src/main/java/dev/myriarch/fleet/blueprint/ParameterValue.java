@@ -1,0 +1,26 @@
+package dev.myriarch.fleet.blueprint;
+
+import dev.myriarch.lib.base.Value;
+import java.util.Locale;
+import java.util.Objects;
+
+/** A value that somebody gives a parameter, and where it is written. */
+public record ParameterValue(Value value, Origin origin) {
+    public ParameterValue {
+        Objects.requireNonNull(value, "value");
+        Objects.requireNonNull(origin, "origin");
+    }
+
+    /** The source of the winning value. Its text is the name in lower case. */
+    public enum Source {
+        DEFAULT,
+        FLEET,
+        ATTRIBUTE,
+        INVENTORY,
+        OVERRIDE;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.myriarch.fleet.blueprint.collector;
+
+import dev.myriarch.fleet.blueprint.ConfigNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.Entry;
+import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.ScalarLeaf;
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.IssueCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Checks an evaluated configuration as far as that is possible without the collector: sections,
+ * ids, pipelines, references, component types, settings and signals. Confined to one check.
+ */
+public final class CollectorConfig {
+    private static final Pattern TYPE = Pattern.compile("[a-zA-Z][0-9a-zA-Z_]{0,62}");
+    private static final Pattern NAME = Pattern.compile("[^\\p{Z}\\p{C}\\p{S}]{1,1024}");
+
+    private final MapNode tree;
+    private final Optional<ComponentSet> components;
+    private final Optional<String> version;
+    private final List<Finding> findings = new ArrayList<>();
+    private final ComponentTable table = new ComponentTable();
+
+    private CollectorConfig(
+            MapNode tree, Optional<ComponentSet> components, Optional<String> version) {
+        this.tree = tree;
+        this.components = components;
+        this.version = version;
+    }
+
+    /**
+     * Everything that is wrong or remarkable, errors and warnings mixed.
+     *
+     * @param version release of the collector, when it is known
+     */
+    public static List<Finding> check(
+            MapNode tree,
+            Optional<ComponentSet> components,
+            Optional<String> version,
+            ComponentFields.Basis basis) {
+        CollectorConfig check = new CollectorConfig(tree, components, version);
+        check.checkSections();
+        check.checkComponents();
+        new ServiceSection(check.table, check.findings).check(tree);
+        check.checkUse();
+        check.checkReferences(tree);
+        check.findings.addAll(SignalCheck.check(tree, basis));
+        check.findings.addAll(FieldCheck.check(tree, basis));
+        return check.findings;
+    }
+
+    /** Whether {@code id} has the form {@code type} or {@code type/name}. */
+    static boolean isComponentId(String id) {
+        int slash = id.indexOf('/');
+        return slash < 0
+                ? TYPE.matcher(id).matches()
+                : TYPE.matcher(id.substring(0, slash)).matches()
+                        && NAME.matcher(id.substring(slash + 1)).matches();
+    }
+
+    private void checkSections() {
+        tree.entries()
+                .forEach((key, entry) -> {
+                    if (!key.equals("service") && section(key).isEmpty()) {
+                        findings.add(
+                                Finding.error(
+                                        IssueCode.CONFIG_INVALID_TOPLEVEL,
+                                        entry.keyOrigin(),
+                                        "unknown section "
+                                                + Quote.of(key)
+                                                + "; valid sections are receivers, processors, exporters, connectors, extensions and service"));
+                    }
+                });
+    }
+
+    private static Optional<ComponentKind> section(String key) {
+        return ComponentKind.of(key).filter(kind -> kind.plural().equals(key));
+    }
+
+    private void checkComponents() {
+        for (ComponentKind kind : ComponentKind.values()) {
+            Entry section = tree.entries().get(kind.plural());
+            if (section == null || section.value().isNull()) {
+                continue;
+            }
+            if (section.value() instanceof MapNode map) {
+                map.entries()
+                        .forEach((id, entry) -> {
+                            table.define(kind, id, entry.keyOrigin());
+                            checkComponent(kind, id, entry);
+                        });
+            } else {
+                findings.add(
+                        Finding.error(
+                                IssueCode.CONFIG_INVALID_TOPLEVEL,
+                                section.value().origin(),
+                                "%s must be a map of components, not a %s"
+                                        .formatted(kind.plural(), section.value().typeName())));
+            }
+        }
+        checkConnectorNames();
+    }
+
+    private void checkComponent(ComponentKind kind, String id, Entry entry) {
+        if (!isComponentId(id)) {
+            findings.add(
+                    Finding.error(
+                            IssueCode.INVALID_COMPONENT_ID,
+                            entry.keyOrigin(),
+                            "%s is not a valid component ID; use type or type/name"
+                                    .formatted(Quote.of(id))));
+            return;
+        }
+        if (!(entry.value() instanceof MapNode) && !entry.value().isNull()) {
+            findings.add(
+                    Finding.error(
+                            IssueCode.CONFIG_INVALID_TOPLEVEL,
+                            entry.value().origin(),
+                            "the settings of %s %s must be a map, not a %s"
+                                    .formatted(kind.singular(), id, entry.value().typeName())));
+        }
+        ComponentCheck.check(components, version, kind, FieldCheck.type(id), entry.keyOrigin())
+                .ifPresent(findings::add);
+    }
+
+    private void checkConnectorNames() {
+        table.defined(ComponentKind.CONNECTOR)
+                .forEach((id, origin) -> {
+                    for (ComponentKind kind :
+                            List.of(ComponentKind.RECEIVER, ComponentKind.EXPORTER)) {
+                        if (table.defines(kind, id)) {
+                            findings.add(
+                                    Finding.error(
+                                            IssueCode.INVALID_COMPONENT_ID,
+                                            origin,
+                                            "connector %s has the id of an %s; give it a name after a slash"
+                                                    .formatted(id, kind.singular())));
+                        }
+                    }
+                });
+    }
+
+    private void checkUse() {
+        for (ComponentKind kind : ComponentKind.values()) {
+            table.defined(kind)
+                    .forEach((id, origin) -> {
+                        if (!table.uses(kind, id)) {
+                            findings.add(
+                                    Finding.warning(
+                                            IssueCode.UNUSED_COMPONENT,
+                                            origin,
+                                            "nothing uses the %s %s"
+                                                    .formatted(kind.singular(), Quote.of(id))));
+                        }
+                    });
+        }
+    }
+
+    private void checkReferences(ConfigNode node) {
+        switch (node) {
+            case MapNode(_, var entries) ->
+                    entries.values().forEach(entry -> checkReferences(entry.value()));
+            case ConfigNode.ListNode(_, var elements) -> elements.forEach(this::checkReferences);
+            case ScalarLeaf(Origin origin, Value.Text(String text)) ->
+                    EnvSyntax.problem(text)
+                            .ifPresent(problem ->
+                                    findings.add(
+                                            Finding.warning(
+                                                    IssueCode.ENV_SYNTAX, origin, problem)));
+            case ScalarLeaf _, ConfigNode.TemplateLeaf _ -> {}
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.myriarch.fleet.blueprint.render;
+
+import dev.myriarch.fleet.blueprint.Chain;
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.ParameterValue;
+import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.lib.base.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Everything that the check and the text of a configuration depend on. The layers stand for the
+ * merged tree, and so for where everything is written.
+ *
+ * @param tree without templates
+ * @param findings of the steps before
+ */
+record EvaluatedTree(
+        Chain chain,
+        List<String> layers,
+        Map<String, ParameterValue.Source> sources,
+        Value tree,
+        Optional<ComponentSet> components,
+        Optional<String> collectorVersion,
+        List<Finding> findings) {
+    EvaluatedTree {
+        layers = List.copyOf(layers);
+        sources = Map.copyOf(sources);
+        findings = List.copyOf(findings);
+    }
+
+    /** The tree says nearly everything, and a chain is a large thing to go through. */
+    @Override
+    public int hashCode() {
+        return tree.hashCode();
+    }
+
+    /** Whether it may be remembered without a text: it may have come with somebody's question. */
+    boolean isSmall() {
+        return ConfigEvaluator.leastLength(tree) <= RenderCache.MAX_BYTES;
+    }
+}

@@ -1,0 +1,289 @@
+package dev.myriarch.fleet.blueprint.render;
+
+import dev.myriarch.fleet.blueprint.BlueprintParameter;
+import dev.myriarch.fleet.blueprint.ConfigNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.Entry;
+import dev.myriarch.fleet.blueprint.ConfigNode.ListNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.ScalarLeaf;
+import dev.myriarch.fleet.blueprint.ConfigNode.TemplateLeaf;
+import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.ParameterValue;
+import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.ConfigLocation;
+import dev.myriarch.lib.redaction.ConfigLocation.NamedPair;
+import dev.myriarch.lib.redaction.SecretNames;
+import dev.myriarch.lib.template.TemplateReferences;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Walks the merged tree and the rendered tree side by side and notes the origin of each value. Runs
+ * only on request, so rendering does not pay for it. Confined to one call.
+ */
+final class ProvenanceWalk {
+    private final Renderer.Steps steps;
+    private final String wanted;
+    private final MergeHistory history;
+    private final List<Provenance.Leaf> leaves = new ArrayList<>();
+    private boolean truncated;
+
+    private ProvenanceWalk(Renderer.Steps steps, String wanted) {
+        this.steps = steps;
+        this.wanted = wanted;
+        this.history = MergeHistory.of(steps.chain(), steps.layers());
+    }
+
+    /**
+     * @param path only leaves and removals at or below it; empty for all
+     */
+    static Provenance of(Renderer.Steps steps, String path) {
+        ProvenanceWalk walk = new ProvenanceWalk(steps, path);
+        walk.map(steps.merged(), steps.evaluated(), Place.ROOT);
+        List<Provenance.Removal> removals =
+                walk.history.removals().stream()
+                        .filter(each ->
+                                isAtOrBelow(each.path(), path) || isAtOrBelow(path, each.path()))
+                        .limit(Provenance.LIMIT + 1L)
+                        .toList();
+        boolean more = removals.size() > Provenance.LIMIT;
+        return new Provenance(
+                walk.layers(),
+                walk.parameters(),
+                walk.leaves,
+                more ? removals.subList(0, Provenance.LIMIT) : removals,
+                walk.truncated || more);
+    }
+
+    /**
+     * Where the walk is.
+     *
+     * @param path in the configuration
+     * @param written keys as the layers write them; that of a list stands for its elements
+     * @param reads what the templates of the keys so far read
+     * @param setting says whether a secret stands here
+     */
+    private record Place(
+            String path, List<String> written, Provenance.Reads reads, ConfigLocation setting) {
+        static final Place ROOT =
+                new Place(
+                        "",
+                        List.of(),
+                        Provenance.Reads.NOTHING,
+                        ConfigLocation.root(SettingSecrets.bundled()));
+
+        Place below(String key, String writtenKey, Provenance.Reads more, ConfigLocation below) {
+            List<String> keys = new ArrayList<>(written);
+            keys.add(writtenKey);
+            return new Place(
+                    path.isEmpty() ? key : path + "::" + key, keys, both(reads, more), below);
+        }
+
+        Place element(int index) {
+            return new Place(path + "[" + index + "]", written, reads, setting.element());
+        }
+
+        Place reading(Provenance.Reads more) {
+            return new Place(path, written, both(reads, more), setting);
+        }
+    }
+
+    private List<Provenance.Layer> layers() {
+        return history.layers().stream()
+                .map(each ->
+                        new Provenance.Layer(
+                                each.name(),
+                                each.origin(),
+                                each.condition()
+                                        .map(when -> reads(when.references()))
+                                        .orElse(Provenance.Reads.NOTHING)))
+                .toList();
+    }
+
+    private List<Provenance.ParameterUse> parameters() {
+        List<Provenance.ParameterUse> uses = new ArrayList<>();
+        for (BlueprintParameter parameter : steps.chain().parameters().values()) {
+            Optional<ParameterResolver.Candidate> given =
+                    Optional.ofNullable(steps.parameters().given().get(parameter.name()));
+            Value value = given.map(ParameterResolver.Candidate::value).orElse(Value.ofNull());
+            List<String> names =
+                    Stream.concat(Stream.of(parameter.name()), parameter.fromAttribute().stream())
+                            .toList();
+            uses.add(
+                    new Provenance.ParameterUse(
+                            parameter.name(),
+                            parameter.type(),
+                            LeafText.of(value, text -> isSecret(names, text)),
+                            given.map(ParameterResolver.Candidate::source),
+                            given.filter(each -> each.source() == ParameterValue.Source.ATTRIBUTE)
+                                    .flatMap(_ -> parameter.fromAttribute()),
+                            given.map(ParameterResolver.Candidate::origin)
+                                    .orElse(parameter.origin())));
+        }
+        return uses;
+    }
+
+    /** Both trees have the same entries in the same order; only keys with templates differ. */
+    private void map(MapNode merged, MapNode evaluated, Place place) {
+        if (evaluated.entries().isEmpty()) {
+            leaf(merged.origin(), place, Value.emptyMapping());
+            return;
+        }
+        Iterator<Map.Entry<String, Entry>> written = merged.entries().entrySet().iterator();
+        for (Map.Entry<String, Entry> entry : evaluated.entries().entrySet()) {
+            Map.Entry<String, Entry> source = written.next();
+            Provenance.Reads reads =
+                    source.getValue()
+                            .keyTemplate()
+                            .map(key -> reads(key.references()))
+                            .orElse(Provenance.Reads.NOTHING);
+            String key = entry.getKey();
+            node(
+                    source.getValue().value(),
+                    entry.getValue().value(),
+                    place.below(
+                            key,
+                            source.getKey(),
+                            reads,
+                            setting(evaluated, key, entry.getValue().value(), place)));
+        }
+    }
+
+    private void node(ConfigNode merged, ConfigNode evaluated, Place place) {
+        switch (merged) {
+            case MapNode map when evaluated instanceof MapNode result -> map(map, result, place);
+            case ListNode list when evaluated instanceof ListNode result ->
+                    list(list, result, place);
+            case TemplateLeaf(Origin origin, var template) ->
+                    result(evaluated, origin, place.reading(reads(template.references())));
+            case MapNode _, ListNode _, ScalarLeaf _ -> result(evaluated, merged.origin(), place);
+        }
+    }
+
+    private void list(ListNode merged, ListNode evaluated, Place place) {
+        if (evaluated.elements().isEmpty()) {
+            leaf(merged.origin(), place, Value.emptySequence());
+        }
+        for (int index = 0; index < evaluated.elements().size(); index++) {
+            node(
+                    merged.elements().get(index),
+                    evaluated.elements().get(index),
+                    place.element(index));
+        }
+    }
+
+    /** Everything in here was written at one place. */
+    private void result(ConfigNode node, Origin origin, Place place) {
+        switch (node) {
+            case MapNode map when !map.entries().isEmpty() ->
+                    map.entries()
+                            .forEach((key, entry) ->
+                                    result(
+                                            entry.value(),
+                                            origin,
+                                            inside(
+                                                    place,
+                                                    key,
+                                                    setting(map, key, entry.value(), place))));
+            case ListNode list when !list.elements().isEmpty() -> {
+                for (int index = 0; index < list.elements().size(); index++) {
+                    result(list.elements().get(index), origin, place.element(index));
+                }
+            }
+            case MapNode _, ListNode _, ScalarLeaf _, TemplateLeaf _ ->
+                    leaf(origin, place, node.toValue());
+        }
+    }
+
+    /** The layers wrote nothing below a template, so what they wrote stays the place of that. */
+    private static Place inside(Place place, String key, ConfigLocation setting) {
+        Place below = place.below(key, key, Provenance.Reads.NOTHING, setting);
+        return new Place(below.path(), place.written(), below.reads(), setting);
+    }
+
+    private void leaf(Origin origin, Place place, Value value) {
+        if (!isAtOrBelow(place.path(), wanted)) {
+            return;
+        }
+        if (leaves.size() == Provenance.LIMIT) {
+            truncated = true;
+            return;
+        }
+        Provenance.Reads reads = place.reads();
+        String layer = history.layerOf(origin).orElse("");
+        leaves.add(
+                new Provenance.Leaf(
+                        place.path(),
+                        LeafText.of(
+                                value,
+                                text ->
+                                        place.setting().isSecret(text)
+                                                || isSecret(reads.parameters(), text)
+                                                || isSecret(reads.attributes(), text)),
+                        layer,
+                        origin,
+                        reads,
+                        history.replaced(place.written(), layer)));
+    }
+
+    /** Whether the name of anything that {@code value} was made of says that it is a secret. */
+    private static boolean isSecret(List<String> names, String value) {
+        return names.stream().anyMatch(name -> SecretNames.isSecret(name, value));
+    }
+
+    private static boolean isAtOrBelow(String path, String above) {
+        return above.isEmpty()
+                || (path.startsWith(above)
+                        && (path.length() == above.length()
+                                || path.startsWith("::", above.length())
+                                || path.charAt(above.length()) == '['));
+    }
+
+    /** The place of {@code value}, which stands in {@code map} below {@code key}. */
+    private static ConfigLocation setting(MapNode map, String key, ConfigNode value, Place place) {
+        return place.setting()
+                .below(
+                        key,
+                        value instanceof MapNode || value instanceof ListNode,
+                        NamedPair.of(map.entries().keySet(), name -> text(map, name)));
+    }
+
+    private static Optional<String> text(MapNode map, String key) {
+        return Optional.ofNullable(map.entries().get(key))
+                .flatMap(entry ->
+                        entry.value() instanceof ScalarLeaf(_, Value.Text(String text))
+                                ? Optional.of(text)
+                                : Optional.empty());
+    }
+
+    private Provenance.Reads reads(TemplateReferences references) {
+        TreeSet<String> parameters = new TreeSet<>(references.parameters());
+        if (references.anyParameter()) {
+            parameters.addAll(steps.chain().parameters().keySet());
+        }
+        return new Provenance.Reads(
+                List.copyOf(parameters),
+                List.copyOf(new TreeSet<>(references.attributes())),
+                references.agentId());
+    }
+
+    private static Provenance.Reads both(Provenance.Reads first, Provenance.Reads second) {
+        if (second.equals(Provenance.Reads.NOTHING)) {
+            return first;
+        }
+        TreeSet<String> parameters = new TreeSet<>(first.parameters());
+        parameters.addAll(second.parameters());
+        TreeSet<String> attributes = new TreeSet<>(first.attributes());
+        attributes.addAll(second.attributes());
+        return new Provenance.Reads(
+                List.copyOf(parameters),
+                List.copyOf(attributes),
+                first.agentId() || second.agentId());
+    }
+}

@@ -1,0 +1,71 @@
+package dev.myriarch.fleet.blueprint.render;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * A bounded LRU cache of render results. Thread-safe.
+ *
+ * @param <K> everything that a result depends on
+ */
+final class RenderCache<K> {
+    private static final int MAX_ENTRIES = 64;
+
+    /** Larger ones are few, and their trees take many times as much memory. */
+    static final int MAX_BYTES = 1 << 16;
+
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** The one that was used last is the last one. */
+    private final Map<K, RenderResult> results = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final Predicate<K> keepsFailure;
+
+    /**
+     * @param keepsFailure whether it is remembered that there was no configuration for this key
+     */
+    RenderCache(Predicate<K> keepsFailure) {
+        this.keepsFailure = keepsFailure;
+    }
+
+    RenderResult find(K key, Supplier<RenderResult> render) {
+        Optional<RenderResult> known = known(key);
+        return known.isPresent() ? known.get() : keep(key, render.get());
+    }
+
+    private Optional<RenderResult> known(K key) {
+        lock.lock();
+        try {
+            return Optional.ofNullable(results.get(key));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private RenderResult keep(K key, RenderResult result) {
+        if (!isWorthKeeping(key, result)) {
+            return result;
+        }
+        lock.lock();
+        try {
+            results.put(key, result);
+            if (results.size() > MAX_ENTRIES) {
+                results.remove(results.keySet().iterator().next());
+            }
+            return result;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isWorthKeeping(K key, RenderResult result) {
+        return switch (result) {
+            case RenderResult.Rendered rendered -> rendered.body().length <= MAX_BYTES;
+            case RenderResult.Failed _ -> keepsFailure.test(key);
+        };
+    }
+}

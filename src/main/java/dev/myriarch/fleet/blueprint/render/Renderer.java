@@ -1,0 +1,282 @@
+package dev.myriarch.fleet.blueprint.render;
+
+import dev.myriarch.fleet.blueprint.Blueprint;
+import dev.myriarch.fleet.blueprint.BlueprintLibrary;
+import dev.myriarch.fleet.blueprint.Chain;
+import dev.myriarch.fleet.blueprint.ConfigNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Fragment;
+import dev.myriarch.fleet.blueprint.collector.CollectorConfig;
+import dev.myriarch.fleet.blueprint.collector.ComponentFields;
+import dev.myriarch.fleet.blueprint.collector.FieldCheck;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.template.TemplateData;
+import dev.myriarch.lib.template.TemplateException;
+import dev.myriarch.lib.yaml.CanonicalYaml;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.IssueCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Renders blueprints. Deterministic: the same blueprints and request give the same bytes, on the
+ * server and on a laptop. Thread-safe; it remembers what it rendered last, because most agents of a
+ * fleet get the same.
+ */
+public final class Renderer {
+    /** Largest rendered configuration in bytes. */
+    public static final int MAX_BYTES = 1 << 20;
+
+    private final BlueprintLibrary library;
+    private final Map<String, AgentInputs> inputs = new ConcurrentHashMap<>();
+
+    /** A template may fail because its time was over, and succeed the next time. */
+    private final RenderCache<RenderRequest> byRequest = new RenderCache<>(_ -> false);
+
+    /** Requests that differ may still come to one tree, which is checked and written once. */
+    private final RenderCache<EvaluatedTree> byTree = new RenderCache<>(EvaluatedTree::isSmall);
+
+    public Renderer(BlueprintLibrary library) {
+        this.library = library;
+    }
+
+    /** Renders one configuration; with any error there is none. */
+    public RenderResult render(RenderRequest request) {
+        return shareable(request)
+                .map(shared -> byRequest.find(shared, () -> render(shared, () -> false)))
+                .orElseGet(() -> render(request, () -> false));
+    }
+
+    /** What somebody typed in for a preview is not kept. */
+    private Optional<RenderRequest> shareable(RenderRequest request) {
+        return library.chain(request.blueprint())
+                .filter(_ -> request.overrides().isEmpty())
+                .map(chain ->
+                        inputs.computeIfAbsent(request.blueprint(), _ -> AgentInputs.of(chain)))
+                .flatMap(read -> read.narrow(request));
+    }
+
+    /**
+     * The same, ended when the time is over, with the error {@code time_budget_exceeded}.
+     *
+     * @param isOver asked before each template, which itself is bounded
+     */
+    public RenderResult render(RenderRequest request, BooleanSupplier isOver) {
+        return run(request, isOver).result();
+    }
+
+    /**
+     * Renders one configuration and says where each of its values comes from. Costs several
+     * renderings: it is for an agent that somebody looks at.
+     *
+     * @param path keys joined by {@code ::}; only what is at or below it is told; empty for all
+     * @param isOver as in {@link #render(RenderRequest, BooleanSupplier)}
+     */
+    public Explanation explain(RenderRequest request, String path, BooleanSupplier isOver) {
+        Run run = run(request, isOver);
+        return new Explanation(
+                run.result(),
+                run.parameters(),
+                run.steps().map(steps -> ProvenanceWalk.of(steps, path)));
+    }
+
+    /**
+     * Renders one configuration and says which values its parameters have, for the price of one
+     * rendering.
+     *
+     * @param isOver as in {@link #render(RenderRequest, BooleanSupplier)}
+     */
+    public Explanation preview(RenderRequest request, BooleanSupplier isOver) {
+        Run run = run(request, isOver);
+        return new Explanation(run.result(), run.parameters(), Optional.empty());
+    }
+
+    /**
+     * @param steps what led to the configuration, when there is one
+     */
+    private record Run(RenderResult result, Optional<Steps> steps) {
+        static Run failed(List<Finding> findings) {
+            return new Run(new RenderResult.Failed(findings), Optional.empty());
+        }
+
+        Value.Mapping parameters() {
+            return steps.map(each -> each.parameters().values()).orElse(Value.emptyMapping());
+        }
+    }
+
+    /**
+     * How a configuration came about.
+     *
+     * @param layers names of the layers that were merged
+     * @param merged the tree with its templates
+     * @param evaluated the same tree without: entries and elements stand in the same order
+     */
+    record Steps(
+            Chain chain,
+            ParameterResolver.Resolved parameters,
+            List<String> layers,
+            MapNode merged,
+            MapNode evaluated,
+            ComponentFields.Basis basis) {}
+
+    private Run run(RenderRequest request, BooleanSupplier isOver) {
+        Optional<Chain> chain = library.chain(request.blueprint());
+        return chain.isPresent() ? run(chain.get(), request, isOver) : Run.failed(broken(request));
+    }
+
+    private List<Finding> broken(RenderRequest request) {
+        return library.find(request.blueprint()).isEmpty()
+                ? List.of(library.notFound(request.blueprint(), request.reference()))
+                : library.findings();
+    }
+
+    private Run run(Chain chain, RenderRequest request, BooleanSupplier isOver) {
+        ParameterResolver.Resolved parameters = ParameterResolver.resolve(chain, request);
+        List<Finding> findings = new ArrayList<>(parameters.findings());
+        if (hasErrors(findings)) {
+            return Run.failed(findings);
+        }
+        TemplateData data = data(chain, request, parameters.values());
+        List<String> layers = new ArrayList<>();
+        MapNode merged = merge(chain, data, layers, findings);
+        if (hasErrors(findings)) {
+            return Run.failed(findings);
+        }
+        Optional<MapNode> tree = evaluate(merged, data, isOver, findings);
+        if (tree.isEmpty() || hasErrors(findings)) {
+            return Run.failed(findings);
+        }
+        ComponentFields.Basis basis =
+                ComponentFields.bundled().basis(request.agent().collectorVersion());
+        Steps steps = new Steps(chain, parameters, layers, merged, tree.get(), basis);
+        return finish(steps, request.agent(), findings);
+    }
+
+    private Run finish(Steps steps, RenderRequest.AgentContext agent, List<Finding> findings) {
+        EvaluatedTree key =
+                new EvaluatedTree(
+                        steps.chain(),
+                        steps.layers(),
+                        steps.parameters().sources(),
+                        steps.evaluated().toValue(),
+                        agent.components(),
+                        agent.collectorVersion(),
+                        findings);
+        RenderResult result = byTree.find(key, () -> check(steps, key, findings));
+        return new Run(
+                result,
+                result instanceof RenderResult.Rendered ? Optional.of(steps) : Optional.empty());
+    }
+
+    private static RenderResult check(Steps steps, EvaluatedTree key, List<Finding> findings) {
+        MapNode tree = steps.evaluated();
+        findings.addAll(
+                CollectorConfig.check(
+                        tree, key.components(), key.collectorVersion(), steps.basis()));
+        if (hasErrors(findings)) {
+            return new RenderResult.Failed(findings);
+        }
+        byte[] body = CanonicalYaml.write(key.tree());
+        if (body.length > MAX_BYTES) {
+            findings.add(tooLarge(steps.chain().leaf()));
+            return new RenderResult.Failed(findings);
+        }
+        return new RenderResult.Rendered(
+                body,
+                ConfigHash.of(body),
+                steps.layers(),
+                steps.parameters().sources(),
+                findings,
+                FieldCheck.unchecked(tree, steps.basis()));
+    }
+
+    private static TemplateData data(Chain chain, RenderRequest request, Value.Mapping params) {
+        return new TemplateData(
+                params,
+                request.agent().id(),
+                request.agent().attributes(),
+                request.fleet().name(),
+                request.fleet().labels(),
+                chain.leaf().name());
+    }
+
+    private static MapNode merge(
+            Chain chain, TemplateData data, List<String> layers, List<Finding> findings) {
+        MapNode tree = ConfigNode.emptyMap(chain.leaf().config().origin());
+        for (Blueprint layer : chain.layers()) {
+            layers.add(layer.name());
+            tree = ConfigMerge.merge(tree, layer.config());
+            for (Fragment fragment : layer.fragments()) {
+                if (isActive(fragment, data, findings)) {
+                    layers.add(layer.name() + "#" + fragment.name());
+                    tree = ConfigMerge.merge(tree, fragment.config());
+                    tree = ConfigMerge.remove(tree, fragment.remove());
+                }
+            }
+            tree = ConfigMerge.remove(tree, layer.remove());
+        }
+        return tree;
+    }
+
+    private static boolean isActive(Fragment fragment, TemplateData data, List<Finding> findings) {
+        if (fragment.when().isEmpty()) {
+            return true;
+        }
+        try {
+            Value value = fragment.when().get().evaluate(data);
+            if (value instanceof Value.Bool(boolean active)) {
+                return active;
+            }
+            findings.add(
+                    Finding.error(
+                            IssueCode.WHEN_NOT_BOOL,
+                            fragment.origin(),
+                            "the condition of fragment %s returns a %s; it must return true or false"
+                                    .formatted(fragment.name(), value.typeName())));
+        } catch (TemplateException e) {
+            findings.add(
+                    Finding.error(
+                            IssueCode.TEMPLATE_ERROR,
+                            fragment.origin(),
+                            String.valueOf(e.getMessage())));
+        }
+        return false;
+    }
+
+    private static Optional<MapNode> evaluate(
+            MapNode merged, TemplateData data, BooleanSupplier isOver, List<Finding> findings) {
+        ConfigEvaluator evaluator = new ConfigEvaluator(data, isOver);
+        try {
+            MapNode tree = evaluator.evaluate(merged);
+            findings.addAll(evaluator.findings());
+            return Optional.of(tree);
+        } catch (ConfigEvaluator.TimeIsOverException e) {
+            findings.add(
+                    Finding.error(
+                            IssueCode.TIME_BUDGET_EXCEEDED,
+                            e.origin(),
+                            "validating the repository timed out; simplify its templates or raise gitops.timeBudget"));
+            return Optional.empty();
+        } catch (ConfigEvaluator.ConfigTooLargeException e) {
+            findings.addAll(evaluator.findings());
+            findings.add(Finding.error(IssueCode.CONFIG_TOO_LARGE, merged.origin(), TOO_LARGE));
+            return Optional.empty();
+        }
+    }
+
+    private static final String TOO_LARGE =
+            "the rendered configuration is larger than 1 MiB; shorten lists or split the fleet";
+
+    private static Finding tooLarge(Blueprint leaf) {
+        return Finding.error(IssueCode.CONFIG_TOO_LARGE, leaf.origin(), TOO_LARGE);
+    }
+
+    private static boolean hasErrors(List<Finding> findings) {
+        return findings.stream().anyMatch(Finding::isError);
+    }
+}

@@ -1,0 +1,142 @@
+package dev.myriarch.fleet.gitops.api;
+
+import dev.myriarch.fleet.blueprint.Blueprint;
+import dev.myriarch.fleet.blueprint.BlueprintParameter;
+import dev.myriarch.fleet.blueprint.Chain;
+import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.TextPattern;
+import dev.myriarch.fleet.gitops.model.BlueprintObject;
+import dev.myriarch.fleet.gitops.model.Inventory;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.gen.BlueprintDto;
+import dev.myriarch.platform.gen.BlueprintFragmentDto;
+import dev.myriarch.platform.gen.BlueprintLayerDto;
+import dev.myriarch.platform.gen.BlueprintParameterDto;
+import dev.myriarch.platform.gen.InventoryEntryDto;
+import dev.myriarch.platform.gen.SourceRefDto;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Turns blueprints and the inventory into bodies of the API. */
+final class BlueprintBodies {
+    /** Secrets do not belong in Git, but if one is there, pages must not show it too. */
+    private static final SecretRedactor REDACTOR = SecretRedactor.withoutHashes();
+
+    private BlueprintBodies() {}
+
+    static BlueprintDto blueprint(VisibleBlueprints visible, BlueprintObject object) {
+        return new BlueprintDto(
+                object.name(),
+                object.displayName(),
+                object.description(),
+                new TreeMap<>(object.meta().labels()),
+                object.blueprint().parent().map(Blueprint.Parent::name),
+                object.blueprint().fragments().size(),
+                visible.fleetsOf(object.name()),
+                visible.childrenOf(object.name()),
+                source(visible.snapshot(), object.meta().origin()));
+    }
+
+    static List<BlueprintLayerDto> layers(Snapshot snapshot, Chain chain) {
+        return chain.layers().stream()
+                .map(layer ->
+                        new BlueprintLayerDto(
+                                layer.name(),
+                                fragments(snapshot, layer),
+                                layer.remove(),
+                                source(snapshot, layer.origin())))
+                .toList();
+    }
+
+    private static List<BlueprintFragmentDto> fragments(Snapshot snapshot, Blueprint layer) {
+        Map<String, String> conditions = conditions(snapshot, layer.name());
+        return layer.fragments().stream()
+                .map(fragment ->
+                        new BlueprintFragmentDto(
+                                fragment.name(),
+                                conditions.getOrDefault(fragment.name(), ""),
+                                fragment.remove(),
+                                source(snapshot, fragment.origin())))
+                .toList();
+    }
+
+    /** As the file has them, by the names of the fragments: what is parsed has no text any more. */
+    private static Map<String, String> conditions(Snapshot snapshot, String blueprint) {
+        Map<String, String> conditions = new HashMap<>();
+        snapshot.objects().stream()
+                .filter(BlueprintObject.class::isInstance)
+                .filter(object -> object.name().equals(blueprint))
+                .map(object -> object.meta().content().entries().get("spec"))
+                .filter(Value.Mapping.class::isInstance)
+                .map(spec -> ((Value.Mapping) spec).entries().get("fragments"))
+                .filter(Value.Sequence.class::isInstance)
+                .flatMap(fragments -> ((Value.Sequence) fragments).elements().stream())
+                .forEach(fragment -> {
+                    if (fragment instanceof Value.Mapping(var fields)
+                            && fields.get("name") instanceof Value.Text(String name)
+                            && fields.get("when") instanceof Value.Text(String when)) {
+                        conditions.put(name, when);
+                    }
+                });
+        return conditions;
+    }
+
+    static List<BlueprintParameterDto> parameters(Snapshot snapshot, Chain chain) {
+        return chain.parameters().values().stream()
+                .map(parameter -> parameter(snapshot, chain, parameter))
+                .toList();
+    }
+
+    private static BlueprintParameterDto parameter(
+            Snapshot snapshot, Chain chain, BlueprintParameter parameter) {
+        BlueprintParameter.Constraints constraints = parameter.constraints();
+        return new BlueprintParameterDto(
+                parameter.name(),
+                parameter.type().text(),
+                parameter.description(),
+                parameter.required(),
+                parameter.defaultValue().map(value -> text(parameter, value)),
+                constraints.allowed().stream().map(value -> text(parameter, value)).toList(),
+                constraints.pattern().map(TextPattern::text),
+                constraints.min().map(BigDecimal::toPlainString),
+                constraints.max().map(BigDecimal::toPlainString),
+                parameter.fromAttribute(),
+                chain.layers().reversed().stream()
+                        .filter(layer -> layer.parameters().contains(parameter))
+                        .findFirst()
+                        .map(Blueprint::name)
+                        .orElseThrow(),
+                source(snapshot, parameter.origin()));
+    }
+
+    private static String text(BlueprintParameter parameter, Value value) {
+        Value shown =
+                REDACTOR.redactTree(new Value.Mapping(Map.of(parameter.name(), value)))
+                                instanceof Value.Mapping(var entries)
+                        ? entries.getOrDefault(parameter.name(), value)
+                        : value;
+        return shown instanceof Value.Text(String text) ? text : Json.write(shown);
+    }
+
+    /** Without the values of parameters: explaining an agent has them where they count. */
+    static InventoryEntryDto entry(Snapshot snapshot, Inventory inventory, Inventory.Entry entry) {
+        return new InventoryEntryDto(
+                inventory.name(),
+                Optional.of(entry.name()).filter(name -> !name.isEmpty()),
+                entry.selector().words(),
+                new TreeMap<>(entry.labels()),
+                entry.parameters().keySet().stream().sorted().toList(),
+                source(snapshot, inventory.meta().origin()));
+    }
+
+    private static SourceRefDto source(Snapshot snapshot, Origin origin) {
+        return new SourceRefDto(origin.file(), Optional.of(origin.line()), snapshot.revision());
+    }
+}

@@ -1,0 +1,109 @@
+package dev.myriarch.fleet.gitops.api;
+
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.ObjectMeta;
+import dev.myriarch.fleet.gitops.sync.FleetMembers.Members;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.Selector;
+import dev.myriarch.platform.gen.CollectorSpecDto;
+import dev.myriarch.platform.gen.FacetCountDto;
+import dev.myriarch.platform.gen.FleetCountsDto;
+import dev.myriarch.platform.gen.FleetDto;
+import dev.myriarch.platform.gen.FleetRolloutSpecDto;
+import dev.myriarch.platform.gen.SourceRefDto;
+import dev.myriarch.platform.gen.UpdateSpecDto;
+import dev.myriarch.platform.gen.VersionCountDto;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Turns fleets and the numbers of their agents into bodies of the API. */
+final class FleetBodies {
+    private FleetBodies() {}
+
+    static FleetDto fleet(Fleet fleet, String revision) {
+        ObjectMeta meta = fleet.meta();
+        Selector selector = fleet.match().selector();
+        return new FleetDto(
+                fleet.name(),
+                fleet.presentation().description(),
+                fleet.displayName(),
+                new TreeMap<>(meta.labels()),
+                fleet.match().priority(),
+                selector(selector),
+                selector.words(),
+                fleet.blueprint(),
+                new CollectorSpecDto(
+                        Optional.of(fleet.collector().distribution())
+                                .filter(name -> !name.isEmpty()),
+                        fleet.collector().version().map(SemanticVersion::toString)),
+                new UpdateSpecDto(
+                        fleet.updates().executor().text(), fleet.updates().executorReference()),
+                new FleetRolloutSpecDto(
+                        fleet.updates().configPolicy(), fleet.updates().versionPolicy()),
+                new SourceRefDto(
+                        meta.origin().file(), Optional.of(meta.origin().line()), revision));
+    }
+
+    private static Value.Mapping selector(Selector selector) {
+        Map<String, Value> entries = new LinkedHashMap<>();
+        entries.put("matchAttributes", Value.ofTexts(new TreeMap<>(selector.matchAttributes())));
+        entries.put(
+                "matchExpressions",
+                new Value.Sequence(
+                        selector.matchExpressions().stream().map(FleetBodies::condition).toList()));
+        return new Value.Mapping(entries);
+    }
+
+    private static Value condition(Selector.Condition condition) {
+        Map<String, Value> entries = new LinkedHashMap<>();
+        entries.put("key", Value.of(condition.key()));
+        entries.put("operator", Value.of(condition.operator().text()));
+        entries.put("values", Value.ofTexts(condition.values()));
+        return new Value.Mapping(entries);
+    }
+
+    /**
+     * @param target the version that the agents are to have
+     */
+    static FleetCountsDto counts(String fleet, Members members, Optional<String> target) {
+        Map<String, Long> sync = members.sync();
+        return new FleetCountsDto(
+                fleet,
+                members.total(),
+                members.online(),
+                members.healthy(),
+                sync.getOrDefault("in_sync", 0L),
+                sync.getOrDefault("pending", 0L),
+                sync.getOrDefault("failed", 0L),
+                target,
+                target.map(version -> members.versions().getOrDefault(version, 0L)).orElse(0L),
+                counts(sync),
+                counts(members.states()));
+    }
+
+    private static List<FacetCountDto> counts(Map<String, Long> counts) {
+        return counts.entrySet().stream()
+                .map(count -> new FacetCountDto(count.getKey(), count.getValue()))
+                .toList();
+    }
+
+    /** The most common version first. */
+    static List<VersionCountDto> versions(Members members, Optional<SemanticVersion> newest) {
+        return members.versions().entrySet().stream()
+                .sorted(
+                        Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
+                                .thenComparing(Map.Entry.comparingByKey()))
+                .map(version ->
+                        new VersionCountDto(
+                                version.getKey(),
+                                version.getValue(),
+                                newest.filter(release -> release.outdates(version.getKey()))
+                                        .isPresent()))
+                .toList();
+    }
+}

@@ -1,0 +1,209 @@
+package dev.myriarch.fleet.gitops.git;
+
+import dev.myriarch.fleet.gitops.sync.RepositorySource;
+import dev.myriarch.lib.outbound.HttpCaller;
+import dev.myriarch.lib.outbound.HttpOptions;
+import dev.myriarch.lib.outbound.Outbound;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.NullProgressMonitor;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.transport.FetchConnection;
+import org.eclipse.jgit.transport.RefSpec;
+import org.eclipse.jgit.transport.TagOpt;
+import org.eclipse.jgit.transport.Transport;
+import org.eclipse.jgit.transport.URIish;
+
+/**
+ * A branch on a Git server. A look asks for the newest commit of the branch and is over when that
+ * is known; else the commit is fetched without its history, whatever became of the one before, and
+ * read from the object store. Confined to the thread that syncs, but {@link #close}.
+ */
+public final class GitSource implements RepositorySource, AutoCloseable {
+    private static final Logger LOG = System.getLogger("dev.myriarch.gitops");
+
+    /** The branch of the clone that holds the last fetched commit. */
+    private static final String FETCHED = Constants.R_HEADS + "fetched";
+
+    private static final int SHOWN_BRANCHES = 5;
+
+    private final GitSettings settings;
+    private final Outbound outbound;
+    private final HttpCaller http;
+    private final URIish uri;
+    private final GitClone clone;
+
+    /**
+     * @throws dev.myriarch.lib.http.tls.TlsFileException when the file with authorities cannot be
+     *     used
+     */
+    public GitSource(GitSettings settings, Outbound outbound) {
+        GitLibrary.prepare();
+        this.settings = settings;
+        this.outbound = outbound;
+        this.http = outbound.http(HttpOptions.trusting(settings.access().caFile()));
+        this.clone = new GitClone(settings);
+        try {
+            this.uri = new URIish(settings.url());
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("the settings checked the address", e);
+        }
+    }
+
+    @Override
+    public String description() {
+        return settings.url();
+    }
+
+    @Override
+    public Fetch fetch(Optional<String> known, Optional<String> since) {
+        boolean mayMend = !clone.isFresh();
+        try (GitAccess access = access()) {
+            try {
+                return look(known, since, access);
+            } catch (IOException e) {
+                boolean remote = GitErrorMessages.isRemote(e, settings, access.refusal());
+                if (remote || !mayMend) {
+                    return new Fetch.Failed(GitErrorMessages.of(e, settings, access.refusal()));
+                }
+            }
+        }
+        // The clone may be damaged, or not fit any more: once more without it.
+        clone.drop();
+        return fetch(known, since);
+    }
+
+    @Override
+    public Fetch fetchBranch(String branch) {
+        if (!Repository.isValidRefName(Constants.R_HEADS + branch)) {
+            return new Fetch.Failed("\"%s\" is not a valid branch name".formatted(branch));
+        }
+        try (GitSource other = new GitSource(settings.ofBranch(branch), outbound)) {
+            return other.fetch(Optional.empty());
+        }
+    }
+
+    private GitAccess access() {
+        return "https".equals(uri.getScheme()) || "http".equals(uri.getScheme())
+                ? new GitHttp(http, settings)
+                : new GitSsh(outbound, settings, uri);
+    }
+
+    private Fetch look(Optional<String> known, Optional<String> since, GitAccess access)
+            throws IOException {
+        if (clone.isWornOut()) {
+            clone.drop();
+        }
+        BoundedRepository repository = clone.open();
+        try (Transport transport = Transport.open(repository, uri)) {
+            access.prepare(transport);
+            repository.watchWith(transport::setObjectChecker);
+            transport.setTimeout((int) Math.max(1, settings.limits().time().toSeconds() / 2));
+            String newest = newest(transport).name();
+            if (known.equals(Optional.of(newest))) {
+                return new Fetch.Unchanged(newest);
+            }
+            boolean done = false;
+            try {
+                ObjectId commit = fetchNewest(transport, repository, 1);
+                Fetch content =
+                        new GitTree(repository, settings.path(), settings.limits().files())
+                                .read(commit);
+                Fetch complete =
+                        content instanceof Fetch.Content found && since.isPresent()
+                                ? withAuthors(found, since.get(), transport, repository)
+                                : content;
+                done = true;
+                return complete;
+            } finally {
+                if (!done) {
+                    // Half a pack, or objects that cannot be read, help nobody.
+                    clone.drop();
+                }
+            }
+        }
+    }
+
+    /** The files are there already, so that no history is in their way. */
+    private Fetch withAuthors(
+            Fetch.Content content, String since, Transport transport, Repository repository)
+            throws IOException {
+        ObjectId newest = ObjectId.fromString(content.revision());
+        // The last revision may be that of a folder, from before a change of the settings.
+        if (!ObjectId.isId(since)
+                || !GitAuthors.areSeveral(repository, newest, ObjectId.fromString(since))) {
+            return content;
+        }
+        String emails = "";
+        try {
+            fetchNewest(transport, repository, GitAuthors.MOST_COMMITS);
+            emails = GitAuthors.since(repository, newest, ObjectId.fromString(since));
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "cannot tell who wrote the commits before {0}", newest.name());
+            clone.drop();
+        }
+        return new Fetch.Content(content.commit().by(emails), content.files(), content.issues());
+    }
+
+    /**
+     * @param depth how many commits of its history come with it
+     */
+    private ObjectId fetchNewest(Transport transport, Repository repository, int depth)
+            throws IOException {
+        transport.setTagOpt(TagOpt.NO_TAGS);
+        transport.setDepth(depth);
+        transport.fetch(
+                NullProgressMonitor.INSTANCE,
+                List.of(new RefSpec("+" + Constants.R_HEADS + settings.branch() + ":" + FETCHED)));
+        clone.fetched();
+        Ref fetched = repository.exactRef(FETCHED);
+        if (fetched == null) {
+            throw new GitFailure("the branch disappeared during the fetch");
+        }
+        return fetched.getObjectId();
+    }
+
+    private ObjectId newest(Transport transport) throws IOException {
+        String name = Constants.R_HEADS + settings.branch();
+        try (FetchConnection connection = transport.openFetch(List.of(new RefSpec(name)))) {
+            Ref branch = connection.getRef(name);
+            if (branch != null) {
+                return branch.getObjectId();
+            }
+        }
+        try (FetchConnection connection = transport.openFetch()) {
+            List<String> branches =
+                    connection.getRefs().stream()
+                            .map(Ref::getName)
+                            .filter(each -> each.startsWith(Constants.R_HEADS))
+                            .map(each -> each.substring(Constants.R_HEADS.length()))
+                            .toList();
+            throw new GitFailure(
+                    branches.isEmpty()
+                            ? "the repository is empty: it has no branch yet"
+                            : "there is no branch %s; there %s. See gitops.branch"
+                                    .formatted(settings.branch(), words(branches)));
+        }
+    }
+
+    private static String words(List<String> branches) {
+        String shown = branches.stream().limit(SHOWN_BRANCHES).collect(Collectors.joining(", "));
+        int others = branches.size() - SHOWN_BRANCHES;
+        return (branches.size() == 1 ? "is " : "are ")
+                + shown
+                + (others > 0 ? " and %d others".formatted(others) : "");
+    }
+
+    @Override
+    public void close() {
+        clone.close();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.myriarch.fleet.gitops.model;
+
+import java.time.Instant;
+import java.util.Objects;
+
+/**
+ * A revision of the repository as people know it. That of a folder has neither author nor message.
+ *
+ * @param sha of a folder a hash of its files
+ * @param author name, without address
+ * @param authorEmails of everybody who wrote it, or one of the commits that came with it, each in a
+ *     line; empty when one of them does not say
+ * @param message at most {@link #LONGEST_MESSAGE} characters
+ * @param time when it was committed; of a folder when it was first read
+ */
+public record Commit(String sha, String author, String authorEmails, String message, Instant time) {
+    /** Longer messages are cut: the rest is in the repository. */
+    public static final int LONGEST_MESSAGE = 1000;
+
+    public Commit {
+        Objects.requireNonNull(sha, "sha");
+        Objects.requireNonNull(author, "author");
+        Objects.requireNonNull(authorEmails, "authorEmails");
+        Objects.requireNonNull(time, "time");
+        message = message.substring(0, Math.min(LONGEST_MESSAGE, message.length()));
+    }
+
+    /** This commit without its author and message. */
+    public Commit withoutWords() {
+        return new Commit(sha, "", "", "", time);
+    }
+
+    /** Of an author without an address. */
+    public Commit(String sha, String author, String message, Instant time) {
+        this(sha, author, "", message, time);
+    }
+
+    /** The same with all who wrote what came with it. */
+    public Commit by(String emails) {
+        return new Commit(sha, author, emails, message, time);
+    }
+
+    /** A revision of a folder. */
+    public static Commit ofFolder(String hash, Instant read) {
+        return new Commit(hash, "", "", read);
+    }
+}

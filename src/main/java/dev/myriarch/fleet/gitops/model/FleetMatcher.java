@@ -1,0 +1,99 @@
+package dev.myriarch.fleet.gitops.model;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Which fleet an agent belongs to. */
+public final class FleetMatcher {
+    private static final Pattern MESSAGE =
+            Pattern.compile("fleets (.+) (?:both|all) match, with the same priority -?\\d+");
+
+    private FleetMatcher() {}
+
+    /** The answer for one agent. */
+    public sealed interface Match {
+        record Member(Fleet fleet) implements Match {}
+
+        record Unassigned() implements Match {}
+
+        /** Several fleets share the highest priority; sorted by name. */
+        record Ambiguous(List<Fleet> fleets) implements Match {
+            public Ambiguous {
+                fleets = List.copyOf(fleets);
+            }
+
+            /** Such as {@code fleets a and b both match, with the same priority 0}. */
+            public String message() {
+                List<String> names = fleets.stream().map(Fleet::name).toList();
+                return "fleets %s and %s %s match, with the same priority %d"
+                        .formatted(
+                                String.join(", ", names.subList(0, names.size() - 1)),
+                                names.getLast(),
+                                names.size() == 2 ? "both" : "all",
+                                fleets.getFirst().match().priority());
+            }
+        }
+    }
+
+    /** The names in {@link Match.Ambiguous#message}; none in any other text. */
+    public static List<String> namesIn(String message) {
+        Matcher matcher = MESSAGE.matcher(message);
+        return matcher.matches() ? List.of(matcher.group(1).split(", | and ")) : List.of();
+    }
+
+    /**
+     * The fleet that nearly matches, and what of its selector does not.
+     *
+     * @param misses as {@link Selector#misses}
+     */
+    public record Nearest(Fleet fleet, List<String> misses) {
+        public Nearest {
+            misses = List.copyOf(misses);
+        }
+
+        /** Such as {@code the closest is a, which needs: os.type is linux (the agent has …)}. */
+        public String message() {
+            return "the closest is %s, which needs: %s"
+                    .formatted(fleet.name(), String.join("; ", misses));
+        }
+    }
+
+    /** Of fleets that do not match, the one with the fewest conditions that fail. */
+    public static Optional<Nearest> nearest(List<Fleet> fleets, Map<String, String> view) {
+        return fleets.stream()
+                .map(fleet -> new Nearest(fleet, fleet.match().selector().misses(view)))
+                .min(
+                        Comparator.comparingInt((Nearest each) -> each.misses().size())
+                                .thenComparingInt(each -> -each.fleet().match().priority())
+                                .thenComparing(each -> each.fleet().name()));
+    }
+
+    /** Fleets whose selector matches, by name. */
+    public static List<Fleet> candidates(List<Fleet> fleets, Map<String, String> view) {
+        return fleets.stream()
+                .filter(fleet -> fleet.match().selector().matches(view))
+                .sorted(Comparator.comparing(Fleet::name))
+                .toList();
+    }
+
+    /**
+     * The candidate of the highest priority.
+     *
+     * @param view attribute view with the labels of the inventory
+     */
+    public static Match match(List<Fleet> fleets, Map<String, String> view) {
+        List<Fleet> candidates = candidates(fleets, view);
+        int highest = candidates.stream().mapToInt(each -> each.match().priority()).max().orElse(0);
+        List<Fleet> best =
+                candidates.stream().filter(each -> each.match().priority() == highest).toList();
+        return switch (best.size()) {
+            case 0 -> new Match.Unassigned();
+            case 1 -> new Match.Member(best.getFirst());
+            default -> new Match.Ambiguous(best);
+        };
+    }
+}

@@ -1,0 +1,31 @@
+package dev.myriarch.fleet.gitops.model;
+
+import dev.myriarch.fleet.blueprint.ParameterValue;
+import dev.myriarch.platform.domain.Selector;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Labels that Git gives to agents, beside those that they report. */
+public record Inventory(ObjectMeta meta, List<Entry> entries) implements RepositoryObject {
+    public Inventory {
+        Objects.requireNonNull(meta, "meta");
+        entries = List.copyOf(entries);
+    }
+
+    /**
+     * @param name for people; may be empty
+     * @param labels join the attribute view as {@code labels.<key>}
+     * @param parameters values for parameters of the blueprint
+     */
+    public record Entry(
+            String name,
+            Selector selector,
+            Map<String, String> labels,
+            Map<String, ParameterValue> parameters) {
+        public Entry {
+            labels = Map.copyOf(labels);
+            parameters = Map.copyOf(parameters);
+        }
+    }
+}

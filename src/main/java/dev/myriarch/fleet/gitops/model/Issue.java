@@ -1,0 +1,132 @@
+package dev.myriarch.fleet.gitops.model;
+
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.IssueCode;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A problem in the GitOps repository.
+ *
+ * @param code text of an {@link IssueCode}; stored issues may have one of a newer release
+ * @param file path inside the repository, empty when it is about the whole
+ * @param line from 1, 0 when unknown
+ * @param column from 1, 0 when unknown
+ * @param object {@code <Kind>/<name>}, empty when unknown
+ * @param path path of the value inside the object, such as {@code spec.config.receivers.otlp}
+ */
+public record Issue(
+        String code,
+        Severity severity,
+        String message,
+        String file,
+        int line,
+        int column,
+        String object,
+        String path) {
+    public Issue {
+        Objects.requireNonNull(code, "code");
+        Objects.requireNonNull(severity, "severity");
+        Objects.requireNonNull(message, "message");
+    }
+
+    private static final String SAMPLE = " (sample agent ";
+
+    /** What is added to a message that a sample agent led to. */
+    public static String context(String sample, String fleet) {
+        return SAMPLE + sample + " in fleet " + fleet + ")";
+    }
+
+    /** Without the sample agent that led to it, whose fleet is not for every reader. */
+    public Issue withoutSample() {
+        int sample = message.lastIndexOf(SAMPLE);
+        return sample < 0
+                ? this
+                : new Issue(
+                        code,
+                        severity,
+                        message.substring(0, sample),
+                        file,
+                        line,
+                        column,
+                        object,
+                        path);
+    }
+
+    /** What a check of a blueprint or of a rendering found. */
+    public static Issue of(Finding finding) {
+        Origin origin = finding.origin();
+        return new Issue(
+                finding.code().text(),
+                Severity.of(finding.severity()),
+                finding.message(),
+                origin.file(),
+                origin.line(),
+                origin.column(),
+                origin.object(),
+                origin.path());
+    }
+
+    /**
+     * An error without a place inside a file.
+     *
+     * @param file empty when it is about the whole repository
+     */
+    public static Issue error(IssueCode code, String file, String message) {
+        return new Issue(code.text(), Severity.ERROR, message, file, 0, 0, "", "");
+    }
+
+    /** Errors keep a revision from being applied; warnings and remarks do not. */
+    public enum Severity {
+        ERROR,
+        WARNING,
+        /** Nothing is wrong; somebody may want to know all the same. */
+        INFO;
+
+        static Severity of(Finding.Severity severity) {
+            return switch (severity) {
+                case ERROR -> ERROR;
+                case WARNING -> WARNING;
+                case INFO -> INFO;
+            };
+        }
+
+        /** Empty when there is none of this spelling. */
+        public static Optional<Severity> of(String text) {
+            return Arrays.stream(values()).filter(each -> each.text().equals(text)).findFirst();
+        }
+
+        /** Spelling in answers and reports. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public boolean is(IssueCode other) {
+        return code.equals(other.text());
+    }
+
+    public boolean isError() {
+        return severity == Severity.ERROR;
+    }
+
+    /** All fields under their names, for JSON. */
+    public Value.Mapping toValue() {
+        Map<String, Value> fields = new LinkedHashMap<>();
+        fields.put("code", Value.of(code));
+        fields.put("severity", Value.of(severity.text()));
+        fields.put("message", Value.of(message));
+        fields.put("file", Value.of(file));
+        fields.put("line", Value.of(line));
+        fields.put("column", Value.of(column));
+        fields.put("object", Value.of(object));
+        fields.put("path", Value.of(path));
+        return new Value.Mapping(fields);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.myriarch.fleet.gitops.model;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * A file of the repository.
+ *
+ * @param path inside the repository, with forward slashes
+ */
+public record RepositoryFile(String path, byte[] content) {
+    private static final byte[] LFS_POINTER =
+            "version https://git-lfs.github.com/spec/".getBytes(StandardCharsets.US_ASCII);
+
+    public RepositoryFile {
+        Objects.requireNonNull(path, "path");
+        Objects.requireNonNull(content, "content");
+    }
+
+    /** Whether the file only says where Git LFS keeps its content. */
+    public boolean isLfsPointer() {
+        return content.length > LFS_POINTER.length
+                && Arrays.equals(
+                        content, 0, LFS_POINTER.length, LFS_POINTER, 0, LFS_POINTER.length);
+    }
+}

@@ -1,0 +1,11 @@
+package dev.myriarch.fleet.gitops.model;
+
+/** An object of the repository. */
+public sealed interface RepositoryObject
+        permits BlueprintObject, Fleet, RolloutPolicy, Executor, Inventory, SampleAgent {
+    ObjectMeta meta();
+
+    default String name() {
+        return meta().name();
+    }
+}

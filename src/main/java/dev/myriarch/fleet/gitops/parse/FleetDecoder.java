@@ -1,0 +1,160 @@
+package dev.myriarch.fleet.gitops.parse;
+
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Fleet.Selection;
+import dev.myriarch.fleet.gitops.model.Fleet.UpdateExecutor;
+import dev.myriarch.fleet.gitops.model.Issues;
+import dev.myriarch.fleet.gitops.model.ObjectMeta;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.VersionRange;
+import dev.myriarch.platform.domain.IssueCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads fleets. */
+final class FleetDecoder {
+    private static final String DEFAULT_DISTRIBUTION = "otelcol-contrib";
+
+    private FleetDecoder() {}
+
+    static Fleet decode(ObjectMeta meta, ObjectView spec, Issues issues) {
+        ObjectView collector = spec.object("collector");
+        Optional<SemanticVersion> version = version(collector, issues);
+        ObjectView update = spec.object("update");
+        ObjectView rollout = spec.object("rollout");
+        UpdateExecutor executor = UpdateExecutor.of(update.text("executor", "none"));
+        Selection selection = selection(update.object("selection"), executor, version, issues);
+        String distribution = distribution(collector, issues);
+        // Updaters get packages from the server, which has no other distribution.
+        if (executor == UpdateExecutor.UPDATER && !distribution.equals(DEFAULT_DISTRIBUTION)) {
+            executor = UpdateExecutor.NONE;
+            selection = Selection.DISABLED;
+        }
+        return new Fleet(
+                meta,
+                new Fleet.Presentation(
+                        spec.text("displayName", meta.name()),
+                        spec.text("description", meta.description())),
+                new Fleet.Match(
+                        SelectorDecoder.decode(spec.object("selector"), issues),
+                        (int) spec.integer("priority", 0)),
+                spec.text("blueprint", ""),
+                spec.parameterValues("parameters"),
+                new Fleet.Collector(distribution, version),
+                new Fleet.Updates(
+                        executor,
+                        update.text("executorRef"),
+                        update.mapping("params"),
+                        selection,
+                        rollout.text("configPolicy", RolloutPolicy.DEFAULT_NAME),
+                        rollout.text("versionPolicy", RolloutPolicy.DEFAULT_NAME)),
+                spec.object("bridge").flag("manage", false));
+    }
+
+    private static String distribution(ObjectView collector, Issues issues) {
+        String distribution = collector.text("distribution", DEFAULT_DISTRIBUTION);
+        if (!distribution.equals(DEFAULT_DISTRIBUTION)) {
+            issues.warning(
+                    IssueCode.INVALID_FIELD,
+                    collector.at("distribution"),
+                    "the server installs only otelcol-contrib: this fleet gets configurations, but no installer and no version updates by the executor updater; other executors work");
+        }
+        return distribution;
+    }
+
+    private static Optional<SemanticVersion> version(ObjectView collector, Issues issues) {
+        Optional<String> text = collector.text("version").filter(each -> !each.isEmpty());
+        Optional<SemanticVersion> version = text.flatMap(SemanticVersion::parseStrict);
+        if (text.isPresent() && version.isEmpty()) {
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    collector.at("version"),
+                    "the version must have the form 0.162.0, without v");
+        }
+        return version;
+    }
+
+    private static Selection selection(
+            ObjectView view,
+            UpdateExecutor executor,
+            Optional<SemanticVersion> target,
+            Issues issues) {
+        Optional<VersionRange> range = view.text("versionRange").flatMap(VersionRange::parse);
+        boolean hasRange = view.text("versionRange").isPresent();
+        if (hasRange && range.isEmpty()) {
+            issues.error(
+                    IssueCode.SELECTION_INVALID,
+                    view.at("versionRange"),
+                    "invalid range; use the form \">=0.161.0, <=0.162.0\"");
+        }
+        List<SemanticVersion> versions = versions(view, issues);
+        boolean hasVersions = view.has("versions");
+        Selection selection =
+                new Selection(
+                        view.flag("enabled", false),
+                        range,
+                        versions,
+                        view.flag("allowDowngrade", false),
+                        view.flag("requireReason", false),
+                        view.text("rolloutPolicy"));
+        if (selection.enabled()) {
+            checkEnabled(selection, view, executor, issues);
+            if (hasRange == hasVersions) {
+                issues.error(
+                        IssueCode.SELECTION_INVALID,
+                        view.at(hasRange ? "versions" : "enabled"),
+                        "set either versionRange or versions, not both");
+            } else if (range.isPresent() || !versions.isEmpty()) {
+                checkTarget(selection, view, target, issues);
+            }
+        } else if (hasRange || hasVersions) {
+            issues.warning(
+                    IssueCode.SELECTION_INVALID,
+                    view.at("enabled"),
+                    "the selection is not enabled, so its versions are ignored");
+        }
+        return selection;
+    }
+
+    private static List<SemanticVersion> versions(ObjectView view, Issues issues) {
+        List<SemanticVersion> versions = new ArrayList<>();
+        List<String> texts = view.texts("versions");
+        for (int index = 0; index < texts.size(); index++) {
+            Optional<SemanticVersion> version = SemanticVersion.parseStrict(texts.get(index));
+            if (version.isEmpty() || versions.contains(version.get())) {
+                issues.error(
+                        IssueCode.SELECTION_INVALID,
+                        view.at("versions[" + index + "]"),
+                        version.isEmpty()
+                                ? "a version must have the form 0.162.0, without v"
+                                : "the version is listed twice");
+            } else {
+                versions.add(version.get());
+            }
+        }
+        return versions;
+    }
+
+    private static void checkEnabled(
+            Selection selection, ObjectView view, UpdateExecutor executor, Issues issues) {
+        if (selection.enabled() && executor == UpdateExecutor.NONE) {
+            issues.error(
+                    IssueCode.SELECTION_INVALID,
+                    view.at("enabled"),
+                    "updates chosen in the UI need an executor; set update.executor");
+        }
+    }
+
+    private static void checkTarget(
+            Selection selection, ObjectView view, Optional<SemanticVersion> target, Issues issues) {
+        if (target.isPresent() && !selection.allows(target.get())) {
+            issues.error(
+                    IssueCode.SELECTION_INVALID,
+                    view.at("enabled"),
+                    "collector.version %s is not among the versions that the selection allows"
+                            .formatted(target.get()));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.myriarch.fleet.gitops.parse;
+
+import dev.myriarch.fleet.gitops.model.Issues;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.FreezeTime;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
+import dev.myriarch.fleet.gitops.model.TextForm;
+import dev.myriarch.platform.domain.IssueCode;
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.util.Optional;
+
+/** Reads what a rollout policy asks for besides waves and windows. */
+final class GateDecoder {
+    private GateDecoder() {}
+
+    static Gates decode(ObjectView spec, Issues issues) {
+        Optional<SiteLimit> siteLimit =
+                spec.has("maxConcurrentPer")
+                        ? Optional.of(siteLimit(spec.object("maxConcurrentPer")))
+                        : Optional.empty();
+        return new Gates(
+                spec.flag("requireRunningProof", true),
+                siteLimit,
+                spec.objects("freezes").stream()
+                        .flatMap(view -> freeze(view, issues).stream())
+                        .toList(),
+                spec.has("approval") && spec.object("approval").flag("differentPerson", false));
+    }
+
+    private static SiteLimit siteLimit(ObjectView view) {
+        return new SiteLimit(view.text("attribute", ""), (int) view.integer("limit", 1));
+    }
+
+    private static Optional<Freeze> freeze(ObjectView view, Issues issues) {
+        boolean isOnce = view.has("from") || view.has("to");
+        boolean isWeekly = view.has("days") || view.has("start") || view.has("end");
+        if (isOnce == isWeekly) {
+            issues.error(
+                    IssueCode.WINDOW_INVALID,
+                    view.origin(),
+                    "a freeze needs either from and to, or start and end with days");
+            return Optional.empty();
+        }
+        Optional<? extends FreezeTime> time =
+                isOnce
+                        ? period(view, issues)
+                        : WindowDecoder.decode(view, issues).map(FreezeTime.Weekly::new);
+        return time.map(each -> new Freeze(view.text("name", ""), each));
+    }
+
+    private static Optional<FreezeTime.Period> period(ObjectView view, Issues issues) {
+        Optional<LocalDateTime> from = wallTime(view, "from", issues);
+        Optional<LocalDateTime> to = wallTime(view, "to", issues);
+        Optional<String> zone = WindowDecoder.zone(view, issues);
+        if (from.isEmpty() || to.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!from.get().isBefore(to.get())) {
+            issues.error(
+                    IssueCode.WINDOW_INVALID, view.at("to"), "the end must be after the start");
+            return Optional.empty();
+        }
+        return Optional.of(new FreezeTime.Period(from.get(), to.get(), zone));
+    }
+
+    private static Optional<LocalDateTime> wallTime(ObjectView view, String field, Issues issues) {
+        String text = view.text(field, "");
+        if (TextForm.WALL_TIME.matches(text)) {
+            try {
+                return Optional.of(LocalDateTime.parse(text));
+            } catch (DateTimeException noSuchDay) {
+                issues.error(IssueCode.WINDOW_INVALID, view.at(field), "this date does not exist");
+                return Optional.empty();
+            }
+        }
+        issues.error(
+                IssueCode.WINDOW_INVALID,
+                view.at(field),
+                "the time must have the form YYYY-MM-DDTHH:MM");
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.myriarch.fleet.gitops.schema;
+
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.ANY;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.BOOL;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.DESCRIPTION;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.DESCRIPTION_IN_SPEC;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.DISPLAY_NAME;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.FREE;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.NAME;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.NO;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.NUMBER;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.TEXT;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.choice;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.list;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.object;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.optional;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.required;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.text;
+
+import dev.myriarch.fleet.gitops.model.TextForm;
+import dev.myriarch.fleet.gitops.schema.FieldType.Field;
+import dev.myriarch.fleet.gitops.schema.FieldType.ObjectType;
+import dev.myriarch.platform.domain.IssueCode;
+
+/** The fields of blueprints. */
+final class BlueprintFields {
+    private static final Field REMOVE =
+            optional(
+                    "remove",
+                    list(text(TextForm.REMOVED_PATH)),
+                    "Configuration paths to delete after merging, such as service::pipelines::logs.");
+
+    /** Problems of the configuration itself, and of what is rendered from it. */
+    private static final Field CONFIG =
+            optional(
+                            "config",
+                            FREE,
+                            "Collector configuration, merged over earlier layers. Keys and strings may contain templates.")
+                    .raises(
+                            IssueCode.INVALID_CONFIG_KEY,
+                            IssueCode.UNQUOTED_TEMPLATE,
+                            IssueCode.TEMPLATE_SYNTAX,
+                            IssueCode.TEMPLATE_ERROR,
+                            IssueCode.CONFIG_INVALID_TOPLEVEL,
+                            IssueCode.INVALID_COMPONENT_ID,
+                            IssueCode.INVALID_PIPELINE,
+                            IssueCode.UNDEFINED_COMPONENT,
+                            IssueCode.UNKNOWN_COMPONENT,
+                            IssueCode.DEPRECATED_COMPONENT,
+                            IssueCode.UNUSED_COMPONENT,
+                            IssueCode.ENV_SYNTAX,
+                            IssueCode.UNKNOWN_COMPONENT_FIELD,
+                            IssueCode.MISSING_COMPONENT_FIELD,
+                            IssueCode.COMPONENT_FIELD_TYPE,
+                            IssueCode.UNSUPPORTED_SIGNAL);
+
+    private static final ObjectType PARAMETER =
+            object(
+                    required(
+                            "name",
+                            text(TextForm.PARAMETER_NAME),
+                            "Name used in templates, as .params.NAME."),
+                    required(
+                            "type",
+                            choice("string", "int", "number", "bool", "duration", "list", "map"),
+                            "Type of the value."),
+                    DESCRIPTION,
+                    optional("required", BOOL, "Whether a value must be provided.").or(NO),
+                    optional("default", ANY, "Value to use if none is provided."),
+                    optional("enum", list(ANY), "Allowed values; any if omitted."),
+                    optional(
+                            "pattern",
+                            TEXT,
+                            "RE2 pattern that the whole value must match; string only."),
+                    optional("min", NUMBER, "Minimum value; int and number only."),
+                    optional("max", NUMBER, "Maximum value; int and number only."),
+                    optional(
+                            "fromAttribute",
+                            TEXT,
+                            "Agent attribute to take the value from, if the agent has it."));
+
+    private static final ObjectType FRAGMENT =
+            object(
+                    required("name", text(TextForm.FRAGMENT_NAME), "Unique in the blueprint.")
+                            .raises(IssueCode.DUPLICATE_OBJECT),
+                    optional(
+                                    "when",
+                                    TEXT,
+                                    "A single template expression that returns true or false; if empty, the fragment always applies.")
+                            .raises(
+                                    IssueCode.WHEN_NOT_BOOL,
+                                    IssueCode.TEMPLATE_SYNTAX,
+                                    IssueCode.TEMPLATE_ERROR),
+                    CONFIG,
+                    REMOVE);
+
+    static final ObjectType SPEC =
+            object(
+                    DISPLAY_NAME,
+                    DESCRIPTION_IN_SPEC,
+                    optional("extends", NAME, "Parent blueprint.")
+                            .raises(IssueCode.BLUEPRINT_NOT_FOUND, IssueCode.EXTENDS_CYCLE),
+                    optional("parameters", list(PARAMETER), "Typed parameters, in display order.")
+                            .raises(
+                                    IssueCode.PARAMETER_TYPE_CONFLICT,
+                                    IssueCode.INVALID_PARAMETER_VALUE)
+                            .wrongIs(IssueCode.INVALID_PARAMETER),
+                    CONFIG,
+                    optional(
+                            "fragments",
+                            list(FRAGMENT),
+                            "Conditional overlays, merged in order after config."),
+                    REMOVE);
+
+    private BlueprintFields() {}
+}

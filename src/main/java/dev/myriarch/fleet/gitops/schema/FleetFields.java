@@ -1,0 +1,127 @@
+package dev.myriarch.fleet.gitops.schema;
+
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.BOOL;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.DESCRIPTION_IN_SPEC;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.DISPLAY_NAME;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.FREE;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.NAME;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.NO;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.SELECTOR;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.TEXT;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.choice;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.list;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.object;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.optional;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.required;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.text;
+
+import dev.myriarch.fleet.gitops.model.RolloutPolicy;
+import dev.myriarch.fleet.gitops.model.TextForm;
+import dev.myriarch.fleet.gitops.schema.FieldType.Field;
+import dev.myriarch.fleet.gitops.schema.FieldType.IntType;
+import dev.myriarch.fleet.gitops.schema.FieldType.ObjectType;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.IssueCode;
+
+/** The fields of fleets. */
+final class FleetFields {
+    private static final ObjectType SELECTION =
+            object(
+                    optional("enabled", BOOL, "Whether the version can be chosen in the UI.")
+                            .or(NO)
+                            .raises(IssueCode.SELECTION_INVALID),
+                    optional(
+                                    "versionRange",
+                                    TEXT,
+                                    "Allowed version range, such as \">=0.161.0, <=0.162.0\". Set either this or versions.")
+                            .raises(IssueCode.SELECTION_INVALID),
+                    optional("versions", list(text(TextForm.VERSION)), "List of allowed versions.")
+                            .raises(IssueCode.SELECTION_INVALID),
+                    optional("allowDowngrade", BOOL, "Whether downgrades are allowed.").or(NO),
+                    optional("requireReason", BOOL, "Whether a reason is required.").or(NO),
+                    policy("rolloutPolicy", "Policy for these rollouts; defaults to versionPolicy.")
+                            .raises(IssueCode.POLICY_NOT_FOUND));
+
+    private static final ObjectType UPDATE =
+            object(
+                    optional(
+                                    "executor",
+                                    choice(
+                                            "none",
+                                            "updater",
+                                            "webhook",
+                                            "awx",
+                                            "gitops-pr",
+                                            "manual"),
+                                    "What performs version updates.")
+                            .or("none")
+                            .raises(IssueCode.EXECUTOR_NOT_FOUND)
+                            .wrongIs(IssueCode.EXECUTOR_INVALID),
+                    optional(
+                                    "executorRef",
+                                    NAME,
+                                    "Executor name; required for webhook, awx and gitops-pr, otherwise ignored.")
+                            .raises(IssueCode.EXECUTOR_NOT_FOUND, IssueCode.EXECUTOR_INVALID),
+                    optional("params", FREE, "Passed to the executor.").or(Value.emptyMapping()),
+                    optional(
+                            "selection",
+                            SELECTION,
+                            "Limits on choosing the target version in the UI."));
+
+    static final ObjectType SPEC =
+            object(
+                    DISPLAY_NAME,
+                    DESCRIPTION_IN_SPEC,
+                    optional(
+                                    "priority",
+                                    new IntType(-1_000_000, 1_000_000),
+                                    "The highest wins where selectors overlap.")
+                            .or(Value.of(0)),
+                    optional(
+                                    "selector",
+                                    SELECTOR,
+                                    "Which agents belong to the fleet; all if omitted or empty.")
+                            .raises(IssueCode.BRIDGE_SELECTED)
+                            .wrongIs(IssueCode.SELECTOR_INVALID),
+                    required("blueprint", NAME, "Blueprint to render.")
+                            .raises(IssueCode.BLUEPRINT_NOT_FOUND, IssueCode.MISSING_PARAMETER),
+                    optional("parameters", FREE, "Blueprint parameter values.")
+                            .or(Value.emptyMapping())
+                            .raises(IssueCode.UNKNOWN_PARAMETER, IssueCode.INVALID_PARAMETER_VALUE),
+                    optional(
+                            "collector",
+                            object(
+                                    optional(
+                                                    "distribution",
+                                                    TEXT,
+                                                    "Collector distribution. Any other than otelcol-contrib is a warning: the server installs no version of it.")
+                                            .or("otelcol-contrib"),
+                                    optional(
+                                            "version",
+                                            text(TextForm.VERSION),
+                                            "Target version; versions are not managed if omitted.")),
+                            "The collector to run."),
+                    optional("update", UPDATE, "How version updates are performed."),
+                    optional(
+                            "rollout",
+                            object(
+                                    policy("configPolicy", "Policy for configurations.")
+                                            .or(RolloutPolicy.DEFAULT_NAME)
+                                            .raises(IssueCode.POLICY_NOT_FOUND),
+                                    policy("versionPolicy", "Policy for versions.")
+                                            .or(RolloutPolicy.DEFAULT_NAME)
+                                            .raises(IssueCode.POLICY_NOT_FOUND)),
+                            "Names of rollout policies."),
+                    optional(
+                            "bridge",
+                            object(
+                                    optional("manage", BOOL, "Whether Bridges are configured.")
+                                            .or(NO)),
+                            "OpAMP Bridges of the OpenTelemetry Operator."));
+
+    private FleetFields() {}
+
+    private static Field policy(String name, String description) {
+        return optional(name, NAME, description);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.myriarch.fleet.gitops.sync;
+
+import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The stored GitOps state. */
+public interface GitopsStore {
+    GitopsStatus status();
+
+    /** The revision whose snapshot is active. */
+    Optional<String> appliedRevision();
+
+    /** The files of the active snapshot, from which every replica builds it again. */
+    Optional<Applied> applied();
+
+    /**
+     * Makes a snapshot the active one, in one transaction, and records the sync.
+     *
+     * @param warnings issues that did not hinder it
+     * @return keys of the objects that are new, gone or changed, sorted
+     */
+    List<String> apply(
+            Snapshot snapshot, List<RepositoryFile> files, List<Issue> warnings, Instant now);
+
+    /** Whether a sync has found the revision, in the time that the history reaches back. */
+    boolean hasSeen(String revision);
+
+    /** A new revision is being read and checked; the status says so until that is recorded. */
+    void recordFound(Commit commit, Instant now);
+
+    /**
+     * The revision is known already: the source is readable, and what was found wrong with the
+     * revision stays. Logged at most once an hour.
+     */
+    void recordUnchanged(String revision, Instant now);
+
+    /**
+     * The revision has errors; the active snapshot stays.
+     *
+     * @return false when the same was recorded of it before, by whichever replica
+     */
+    boolean recordInvalid(String revision, List<Issue> issues, Instant now);
+
+    /** The source could not be read; the active snapshot stays. */
+    void recordFailed(String message, Instant now);
+
+    /**
+     * Lets a revision be applied that is held back.
+     *
+     * @return false when the newest revision is another one or is not held back
+     */
+    boolean confirm(String revision, Instant now);
+
+    /** Whether {@link #confirm} was called for the revision since one was applied last. */
+    boolean isConfirmed(String revision);
+
+    /**
+     * The newest syncs first.
+     *
+     * @param changed only syncs that changed all the objects with these keys
+     * @param after only what follows this one in the list; it does not change the total
+     */
+    SyncPage syncs(List<String> changed, Optional<Long> after, int limit, int offset);
+
+    /**
+     * @param total how many there are on all pages
+     */
+    record SyncPage(List<SyncRecord> items, long total) {
+        public SyncPage {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** The files of an applied revision. */
+    record Applied(String revision, List<RepositoryFile> files) {
+        public Applied {
+            files = List.copyOf(files);
+        }
+    }
+
+    /**
+     * A sync of the past.
+     *
+     * @param commit empty when the repository could not be read
+     * @param changedObjects keys, only for applied ones
+     */
+    record SyncRecord(
+            long id,
+            Instant at,
+            Optional<Commit> commit,
+            SyncResult result,
+            List<String> changedObjects,
+            int errors,
+            int warnings,
+            String message) {
+        public SyncRecord {
+            changedObjects = List.copyOf(changedObjects);
+        }
+    }
+}

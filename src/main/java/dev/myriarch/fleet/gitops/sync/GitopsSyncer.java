@@ -1,0 +1,257 @@
+package dev.myriarch.fleet.gitops.sync;
+
+import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.Issues;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Span;
+import dev.myriarch.platform.cluster.BusEvent;
+import dev.myriarch.platform.cluster.EventBus;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Brings the repository into the database. Confined to one thread, the one of the leader job.
+ *
+ * <p>After a revision was applied the followers run: they are repeatable, and one that fails runs
+ * again with the next sync. A leader that ends before they did is continued by the next one.
+ *
+ * <p>Whatever a revision does to this program is a state of the sync and not its end: what reads,
+ * checks and follows has a limit of time that it cannot ignore, and every error is told.
+ */
+public final class GitopsSyncer {
+    /** How often a sync without news touches the database. */
+    private static final Duration QUIET = Duration.ofSeconds(10);
+
+    private final RepositorySource source;
+    private final GitopsStore store;
+    private final ActiveSnapshot active;
+    private final EventBus bus;
+    private final InstantSource clock;
+    private final RevisionCheck check;
+    private final Followers followers;
+    private final FleetLosses losses;
+
+    private volatile Runnable followed = () -> {};
+    private boolean followersDue = true;
+    private Optional<Instant> lastQuietWrite = Optional.empty();
+    private Optional<String> handled = Optional.empty();
+
+    /** The revision that waits for a confirmation; it is {@link #handled} as well. */
+    private Optional<String> heldBack = Optional.empty();
+
+    /**
+     * What is to be done for an applied revision, in order.
+     *
+     * @param limit longest time for one of them
+     */
+    public record Followers(List<Runnable> work, Duration limit, Reconciled reconciled) {
+        public Followers {
+            work = List.copyOf(work);
+        }
+    }
+
+    /** Remembers, for all replicas, which revision was followed to its end last. */
+    public interface Reconciled {
+        boolean is(String revision);
+
+        void set(String revision);
+    }
+
+    /**
+     * @param timeBudget longest time for reading the repository, and for checking a revision
+     * @param losses what a revision would take away
+     */
+    public GitopsSyncer(
+            RepositorySource source,
+            GitopsStore store,
+            ActiveSnapshot active,
+            EventBus bus,
+            InstantSource clock,
+            Duration timeBudget,
+            FleetLosses losses,
+            Followers followers) {
+        this.source = source;
+        this.store = store;
+        this.active = active;
+        this.bus = bus;
+        this.clock = clock;
+        this.check = new RevisionCheck(clock, timeBudget);
+        this.losses = losses;
+        this.followers = followers;
+    }
+
+    /** Whether all followers have run for the active revision, on whichever replica. */
+    public boolean isFollowed() {
+        return active.current()
+                .map(Snapshot::revision)
+                .filter(followers.reconciled()::is)
+                .isPresent();
+    }
+
+    /** Runs this on the thread that syncs, as soon as all followers of a revision have run. */
+    public void onFollowed(Runnable listener) {
+        followed = listener;
+    }
+
+    /** Call it when a term of leadership begins: another leader may have left work undone. */
+    public void beginTerm() {
+        handled = Optional.empty();
+        heldBack = Optional.empty();
+        followersDue = true;
+        lastQuietWrite = Optional.empty();
+    }
+
+    /**
+     * One sync. A failure of the database or of a follower is recorded as far as possible and
+     * passes on; the next sync repeats.
+     */
+    public SyncOutcome sync() throws InterruptedException {
+        try {
+            SyncDecision decision = Span.call("gitops.read", _ -> look());
+            SyncOutcome outcome = carryOut(decision);
+            follow();
+            return outcome;
+        } catch (RuntimeException | Error e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                recordFailure(e);
+            }
+            throw e;
+        }
+    }
+
+    private void recordFailure(Throwable failure) {
+        try {
+            store.recordFailed(RevisionCheck.ended("the sync", failure), clock.instant());
+            lastQuietWrite = Optional.empty();
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    private SyncDecision look() throws InterruptedException {
+        Optional<String> last = handled;
+        if (handled.isEmpty()) {
+            GitopsStatus status = store.status();
+            handled = appliedAndNewest(status);
+            last = status.latest().map(Commit::sha);
+        } else if (heldBack.filter(store::isConfirmed).isPresent()) {
+            // Read it again: what was held back was not kept.
+            handled = Optional.empty();
+        }
+        Optional<String> known = handled;
+        // Authors count from the last revision seen, even when that revision is read again.
+        Optional<String> since = last;
+        return check.decide(
+                () -> source.fetch(known, since),
+                known,
+                commit -> store.recordFound(commit, clock.instant()));
+    }
+
+    /**
+     * A revision that was rejected, or that this program does not understand, is looked at again:
+     * the program may be another version than the one that judged it.
+     */
+    private Optional<String> appliedAndNewest(GitopsStatus status) {
+        return active.reload()
+                .map(Snapshot::revision)
+                .filter(revision -> status.applied().map(Commit::sha).equals(Optional.of(revision)))
+                .filter(revision -> status.latest().map(Commit::sha).equals(Optional.of(revision)));
+    }
+
+    private SyncOutcome carryOut(SyncDecision decision) {
+        Instant now = clock.instant();
+        return switch (decision) {
+            case SyncDecision.Keep(String revision) -> {
+                keep(revision, now);
+                yield new SyncOutcome.Unchanged(revision);
+            }
+            case SyncDecision.Report(String message) -> {
+                store.recordFailed(message, now);
+                lastQuietWrite = Optional.empty();
+                bus.publish(new BusEvent.GitopsSynced("", false));
+                yield new SyncOutcome.Failed(message);
+            }
+            case SyncDecision.Reject(String revision, var issues) -> {
+                reject(revision, issues, now);
+                yield new SyncOutcome.Invalid(revision, issues);
+            }
+            case SyncDecision.Apply apply -> {
+                Optional<Issue> objection = objection(apply.snapshot());
+                yield objection.isPresent()
+                        ? holdBack(apply, objection.get(), now)
+                        : apply(apply, now);
+            }
+        };
+    }
+
+    private void reject(String revision, List<Issue> issues, Instant now) {
+        boolean isNews = store.recordInvalid(revision, issues, now);
+        handled = Optional.of(revision);
+        heldBack = Optional.empty();
+        if (isNews) {
+            bus.publish(new BusEvent.GitopsSynced(revision, false));
+        }
+    }
+
+    private Optional<Issue> objection(Snapshot candidate) {
+        String revision = candidate.revision();
+        return active.current().map(Snapshot::revision).equals(Optional.of(revision))
+                ? Optional.empty()
+                : MassRemoval.objection(active.current(), candidate, losses)
+                        .filter(_ -> !store.isConfirmed(revision));
+    }
+
+    private SyncOutcome holdBack(SyncDecision.Apply apply, Issue objection, Instant now) {
+        String revision = apply.snapshot().revision();
+        Issues issues = new Issues();
+        issues.addAll(List.of(objection));
+        issues.addAll(apply.warnings());
+        reject(revision, issues.sorted(), now);
+        heldBack = Optional.of(revision);
+        return new SyncOutcome.HeldBack(revision, objection);
+    }
+
+    private SyncOutcome apply(SyncDecision.Apply apply, Instant now) {
+        Snapshot snapshot = apply.snapshot();
+        List<String> changed = store.apply(snapshot, apply.files(), apply.warnings(), now);
+        active.install(snapshot);
+        handled = Optional.of(snapshot.revision());
+        heldBack = Optional.empty();
+        followersDue = true;
+        bus.publish(new BusEvent.GitopsSynced(snapshot.revision(), true));
+        return new SyncOutcome.Applied(snapshot.revision(), changed, apply.warnings());
+    }
+
+    private void keep(String revision, Instant now) {
+        boolean due = lastQuietWrite.map(last -> now.isAfter(last.plus(QUIET))).orElse(true);
+        if (due) {
+            store.recordUnchanged(revision, now);
+            lastQuietWrite = Optional.of(now);
+        }
+    }
+
+    /** What the applied revision still asks for; every sync ends with it. */
+    public void follow() throws InterruptedException {
+        if (!followersDue) {
+            return;
+        }
+        Optional<String> revision = active.reload().map(Snapshot::revision);
+        if (revision.isPresent() && !followers.reconciled().is(revision.get())) {
+            Span.<Boolean, InterruptedException>call("gitops.follow", _ -> runFollowers());
+            followers.reconciled().set(revision.get());
+            followed.run();
+        }
+        followersDue = revision.isEmpty();
+    }
+
+    private boolean runFollowers() throws InterruptedException {
+        for (Runnable follower : followers.work()) {
+            check.follow(follower, followers.limit());
+        }
+        return true;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.myriarch.fleet.gitops.sync;
+
+import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import java.util.List;
+import java.util.Optional;
+
+/** Where the repository comes from. Confined to the thread that syncs. */
+public interface RepositorySource {
+    /** Such as {@code dir:/etc/fleet}; without credentials. */
+    String description();
+
+    /**
+     * Looks at the repository.
+     *
+     * @param known the revision that the caller has dealt with; it is not read again
+     * @param since the revision after which it matters who wrote something
+     */
+    Fetch fetch(Optional<String> known, Optional<String> since);
+
+    /** Looks at the repository, counting authors from the known revision. */
+    default Fetch fetch(Optional<String> known) {
+        return fetch(known, known);
+    }
+
+    /**
+     * Reads another branch, for somebody who wants to know what it would do. Unlike {@link #fetch}
+     * this may be called from any thread.
+     */
+    default Fetch fetchBranch(String branch) {
+        return new Fetch.Failed(
+                "this server's repository is a folder and has no branches; send files instead");
+    }
+
+    /** What a look gave. */
+    sealed interface Fetch {
+        /** The revision is the known one. */
+        record Unchanged(String revision) implements Fetch {}
+
+        /**
+         * A revision.
+         *
+         * @param files the YAML files that count, sorted by path
+         * @param issues what is wrong with files as files
+         */
+        record Content(Commit commit, List<RepositoryFile> files, List<Issue> issues)
+                implements Fetch {
+            public Content {
+                files = List.copyOf(files);
+                issues = List.copyOf(issues);
+            }
+
+            public String revision() {
+                return commit.sha();
+            }
+        }
+
+        /** The repository cannot be read; the message says why, without credentials. */
+        record Failed(String message) implements Fetch {}
+    }
+}

@@ -1,0 +1,31 @@
+package dev.myriarch.fleet.gitops.sync;
+
+import dev.myriarch.fleet.gitops.model.Issue;
+import java.util.List;
+import java.util.Locale;
+
+/** How a sync of the past ended. */
+public enum SyncResult {
+    APPLIED,
+    UNCHANGED,
+    INVALID,
+    /** Valid, but it waits for a confirmation. */
+    HELD_BACK,
+    /** The repository could not be read, or the sync did not come to an end. */
+    ERROR;
+
+    /** As the API, the database and the metrics spell it. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public static SyncResult of(String text) {
+        // A replica of an older version writes "failed" while both run.
+        return text.equals("failed") ? ERROR : valueOf(text.toUpperCase(Locale.ROOT));
+    }
+
+    /** Of a revision that was not applied for these issues. */
+    public static SyncResult refused(List<Issue> issues) {
+        return issues.stream().anyMatch(GitopsStatus::asksForConfirmation) ? HELD_BACK : INVALID;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.myriarch.fleet.gitops.validate;
+
+import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.Issues;
+import dev.myriarch.fleet.gitops.model.ParsedRepository;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.fleet.gitops.model.RepositoryObject;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.model.TimeBudget;
+import dev.myriarch.fleet.gitops.parse.RepositoryParser;
+import dev.myriarch.platform.domain.IssueCode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks a whole revision: every object by itself, the references between them, and what the fleets
+ * render for the sample agents. Pure; the same code runs on the server and in CI.
+ */
+public final class SnapshotValidator {
+    private SnapshotValidator() {}
+
+    /**
+     * @param snapshot present when there is no error
+     * @param soundPart what has no errors and needs nothing that has
+     * @param objects those that could be read, in file order
+     * @param issues errors first
+     */
+    public record Result(
+            Optional<Snapshot> snapshot,
+            Snapshot soundPart,
+            List<RepositoryObject> objects,
+            List<Issue> issues) {
+        public Result {
+            objects = List.copyOf(objects);
+            issues = List.copyOf(issues);
+        }
+    }
+
+    /**
+     * The same without a list of components: samples that name none are not checked against one.
+     *
+     * @param found issues that are known already, such as files that cannot be read
+     */
+    public static Result validate(
+            String revision, List<RepositoryFile> files, List<Issue> found, TimeBudget budget) {
+        return validate(revision, files, found, budget, Optional.empty());
+    }
+
+    /**
+     * @param found issues that are known already, such as files that cannot be read
+     * @param components what the collector of every sample contains that does not say so itself
+     */
+    public static Result validate(
+            String revision,
+            List<RepositoryFile> files,
+            List<Issue> found,
+            TimeBudget budget,
+            Optional<ComponentSet> components) {
+        // What is too large is not read at all.
+        List<RepositoryFile> readable = isTooMuch(found) ? List.of() : files;
+        return validate(
+                revision, found, RepositoryParser.parse(readable, budget), budget, components);
+    }
+
+    public static Result validate(
+            String revision,
+            List<Issue> found,
+            ParsedRepository parsed,
+            TimeBudget budget,
+            Optional<ComponentSet> components) {
+        Issues issues = new Issues();
+        issues.addAll(found);
+        issues.addAll(parsed.issues());
+        Snapshot snapshot = parsed.snapshot(revision);
+        ReferenceCheck.check(snapshot, UnknownAfterErrors.of(issues.sorted()), budget, issues);
+        UnknownAfterErrors doubts = UnknownAfterErrors.of(issues.sorted());
+        Snapshot sound = doubts.soundPart(snapshot);
+        Issues ofSamples = new Issues();
+        SampleCheck.check(sound, components, budget, ofSamples);
+        boolean allFleets = sound.fleets().size() == snapshot.fleets().size();
+        ofSamples.sorted().stream()
+                .filter(issue -> !doubts.mayFollow(issue, allFleets))
+                .forEach(issues::add);
+        return new Result(
+                issues.hasErrors() ? Optional.empty() : Optional.of(snapshot),
+                sound,
+                parsed.objects(),
+                issues.sorted());
+    }
+
+    /** Whether there is so much that reading the beginning of it would only cost time. */
+    public static boolean isTooMuch(List<Issue> found) {
+        return found.stream()
+                .anyMatch(issue ->
+                        issue.is(IssueCode.REPOSITORY_TOO_LARGE)
+                                || issue.is(IssueCode.TOO_MANY_FILES));
+    }
+}

@@ -1,5 +1,0 @@
-/** SQL of GitOps state. */
-@NullMarked
-package dev.myriarch.gitops.pg;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,323 @@
+package dev.myriarch.lib.db;
+
+import dev.myriarch.lib.base.BurstScope;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Batches the requests of many threads into one database call. Requests that arrive during a call
+ * are queued, and the next call serves them together. One of the waiting threads makes the call, so
+ * there is no background thread and a lone request does not wait. Inside a {@link BurstScope} the
+ * caller waits a few milliseconds for more requests, because each step of a burst would otherwise
+ * take several calls. Thread-safe; the queue is limited.
+ *
+ * @param <Q> a request
+ * @param <A> its result
+ */
+public final class RequestBatcher<Q, A> {
+    /** So many requests are worth a call, whoever else is on the way. */
+    static final int ENOUGH = 64;
+
+    /** A burst is complete when nobody has come for so long. */
+    private static final Duration LULL = Duration.ofMillis(4);
+
+    private static final int MAX_LULLS = 5;
+
+    private final Limits limits;
+    private final Duration lull;
+    private final Function<Q, ?> subject;
+    private final Function<List<Q>, List<Outcome<A>>> call;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Deque<Waiting<Q, A>> queue = new ArrayDeque<>();
+    private boolean busy;
+    private @Nullable Thread gatherer;
+    private volatile @Nullable Thread caller;
+
+    /**
+     * @param waiting requests that may wait
+     * @param together requests that one call answers
+     * @param timeout how long a request waits for its call
+     */
+    public record Limits(int waiting, int together, Duration timeout) {}
+
+    /** The outcome of a request. */
+    public sealed interface Outcome<A> {
+        record Answered<A>(A answer) implements Outcome<A> {}
+
+        record Failed<A>(RuntimeException failure) implements Outcome<A> {}
+    }
+
+    private enum Phase {
+        QUEUED,
+        TAKEN,
+        /** Its thread makes the next call. */
+        LEADS,
+        DONE
+    }
+
+    /** A request and its thread. */
+    private static final class Waiting<Q, A> {
+        final Q request;
+        final Thread thread = Thread.currentThread();
+        final boolean isHurried = !BurstScope.isActive();
+        volatile Phase phase = Phase.QUEUED;
+
+        /** Only the first in the queue sets a timer: the time of the others is over later. */
+        volatile boolean watchesClock;
+
+        @Nullable Outcome<A> outcome;
+
+        Waiting(Q request) {
+            this.request = request;
+        }
+
+        void become(Phase next) {
+            phase = next;
+            LockSupport.unpark(thread);
+        }
+    }
+
+    /**
+     * @param subject of a request: two requests about one are never in the same call, and are
+     *     answered in the order in which they were asked
+     * @param call gives an outcome for each request, in their order; when it throws, all failed
+     */
+    public RequestBatcher(
+            Limits limits, Function<Q, ?> subject, Function<List<Q>, List<Outcome<A>>> call) {
+        this(limits, LULL, subject, call);
+    }
+
+    RequestBatcher(
+            Limits limits,
+            Duration lull,
+            Function<Q, ?> subject,
+            Function<List<Q>, List<Outcome<A>>> call) {
+        this.limits = limits;
+        this.lull = lull;
+        this.subject = subject;
+        this.call = call;
+    }
+
+    /**
+     * Waits for the answer.
+     *
+     * @throws DatabaseException also when too many wait or the time is over
+     */
+    public A ask(Q request) {
+        Waiting<Q, A> own = new Waiting<>(request);
+        if (caller == own.thread) {
+            // Asked by a call: it would wait for itself.
+            answer(List.of(own));
+        } else if (enqueue(own)) {
+            lead(own);
+        } else {
+            follow(own);
+        }
+        return switch (own.outcome) {
+            case Outcome.Answered<A>(A answer) -> answer;
+            case Outcome.Failed<A>(RuntimeException failure) -> throw failure;
+            case null -> throw new IllegalStateException("a call gave no outcome");
+        };
+    }
+
+    /** Requests whose call has not begun. */
+    public int waiting() {
+        lock.lock();
+        try {
+            return queue.size();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** True when nobody is there to make the next call. */
+    private boolean enqueue(Waiting<Q, A> own) {
+        lock.lock();
+        try {
+            if (queue.size() >= limits.waiting()) {
+                throw unavailable(
+                        "%d queries are waiting for the database".formatted(queue.size()));
+            }
+            own.watchesClock = queue.isEmpty();
+            queue.addLast(own);
+            if (gatherer != null && (own.isHurried || hasEnough())) {
+                LockSupport.unpark(gatherer);
+            }
+            boolean first = !busy;
+            busy = true;
+            return first;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void follow(Waiting<Q, A> own) {
+        long end = System.nanoTime() + limits.timeout().toNanos();
+        boolean interrupted = false;
+        boolean taken = false;
+        while (own.phase == Phase.QUEUED || own.phase == Phase.TAKEN) {
+            long left = end - System.nanoTime();
+            if (!taken && (interrupted || left <= 0)) {
+                if (giveUp(own)) {
+                    restore(interrupted);
+                    throw unavailable(
+                            interrupted
+                                    ? "interrupted while waiting for the database"
+                                    : "the database was busy for %d s"
+                                            .formatted(limits.timeout().toSeconds()));
+                }
+                taken = true;
+            }
+            if (taken || !own.watchesClock) {
+                // Once it is taken, the timeout of a statement ends it.
+                LockSupport.park(this);
+            } else {
+                LockSupport.parkNanos(this, left);
+            }
+            interrupted |= Thread.interrupted();
+        }
+        if (own.phase == Phase.LEADS) {
+            lead(own);
+        }
+        restore(interrupted);
+    }
+
+    private static void restore(boolean interrupted) {
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** False when it is too late for that. */
+    private boolean giveUp(Waiting<Q, A> own) {
+        lock.lock();
+        try {
+            boolean gone = own.phase == Phase.QUEUED && queue.remove(own);
+            passOnClock();
+            return gone;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void passOnClock() {
+        Waiting<Q, A> first = queue.peekFirst();
+        if (first != null && !first.watchesClock) {
+            first.watchesClock = true;
+            LockSupport.unpark(first.thread);
+        }
+    }
+
+    /** Waits while more of a burst keep coming. */
+    private void gather() {
+        int seen = 0;
+        for (int lulls = 0; ; lulls++) {
+            lock.lock();
+            try {
+                if (isComplete() || queue.size() == seen || lulls == MAX_LULLS) {
+                    gatherer = null;
+                    return;
+                }
+                seen = queue.size();
+                gatherer = Thread.currentThread();
+            } finally {
+                lock.unlock();
+            }
+            LockSupport.parkNanos(this, lull.toNanos());
+        }
+    }
+
+    private boolean isComplete() {
+        return hasEnough() || queue.stream().anyMatch(one -> one.isHurried);
+    }
+
+    private boolean hasEnough() {
+        return queue.size() >= Math.min(ENOUGH, limits.together());
+    }
+
+    /** Makes one call, in which the own request is the first, and hands on. */
+    private void lead(Waiting<Q, A> own) {
+        if (!own.isHurried) {
+            gather();
+        }
+        List<Waiting<Q, A>> taken = take();
+        // An interrupt of this thread is not one of the others.
+        boolean interrupted = Thread.interrupted();
+        caller = own.thread;
+        try {
+            answer(taken);
+        } finally {
+            caller = null;
+            restore(interrupted);
+            handOn();
+            for (Waiting<Q, A> one : taken) {
+                if (one != own) {
+                    one.become(Phase.DONE);
+                }
+            }
+        }
+    }
+
+    private void answer(List<Waiting<Q, A>> taken) {
+        List<Outcome<A>> outcomes;
+        try {
+            outcomes = call.apply(taken.stream().map(one -> one.request).toList());
+        } catch (RuntimeException e) {
+            taken.forEach(one -> one.outcome = new Outcome.Failed<>(e));
+            return;
+        }
+        for (int i = 0; i < taken.size(); i++) {
+            taken.get(i).outcome = outcomes.get(i);
+        }
+    }
+
+    private List<Waiting<Q, A>> take() {
+        lock.lock();
+        try {
+            List<Waiting<Q, A>> taken = new ArrayList<>();
+            Set<Object> subjects = new HashSet<>();
+            Iterator<Waiting<Q, A>> all = queue.iterator();
+            while (all.hasNext() && taken.size() < limits.together()) {
+                Waiting<Q, A> next = all.next();
+                if (subjects.add(subject.apply(next.request))) {
+                    next.phase = Phase.TAKEN;
+                    taken.add(next);
+                    all.remove();
+                }
+            }
+            passOnClock();
+            return taken;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void handOn() {
+        lock.lock();
+        try {
+            Waiting<Q, A> next = queue.peekFirst();
+            busy = next != null;
+            if (next != null) {
+                next.become(Phase.LEADS);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static DatabaseException unavailable(String message) {
+        return new DatabaseException(
+                DatabaseException.Kind.CONNECTION, message, new TimeoutException());
+    }
+}

@@ -1,0 +1,140 @@
+package dev.myriarch.lib.http.server;
+
+import dev.myriarch.lib.http.net.ClientKey;
+import dev.myriarch.lib.http.protocol.HttpLimits;
+import dev.myriarch.lib.http.transport.HttpConnection;
+import dev.myriarch.lib.http.transport.HttpConnection.Worth;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/**
+ * Limits the connections that are not upgraded, in total and per client. Every agent starts as such
+ * a connection, so idle peers must not hold all the slots. At a limit it closes connections on
+ * which the server waits for the peer: anonymous ones first, and of those the oldest. Thread-safe;
+ * only the accepting thread calls {@link #enter}.
+ */
+final class PreUpgradeConnectionLimiter {
+    /** Of the slots, so many are made free at once, because looking for them takes time. */
+    private static final int PART = 16;
+
+    /**
+     * Nobody is closed before that. In a burst it is the server that keeps peers waiting, and
+     * whoever closed them for the next ones would serve nobody.
+     */
+    private static final long MIN_AGE = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long a newcomer may wait until others are old enough. */
+    private static final long MAX_WAIT = 2 * MIN_AGE;
+
+    private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final HttpLimits.Guests limits;
+
+    /** With the key of their client. */
+    private final Map<HttpConnection, String> present = new ConcurrentHashMap<>();
+
+    private final Map<String, Integer> perClient = new ConcurrentHashMap<>();
+    private final LongAdder displaced = new LongAdder();
+
+    PreUpgradeConnectionLimiter(HttpLimits.Guests limits) {
+        this.limits = limits;
+    }
+
+    /** Connections that were closed to make room. */
+    long displaced() {
+        return displaced.sum();
+    }
+
+    /** False when there is no slot; the caller closes the connection. */
+    boolean enter(HttpConnection connection) {
+        var address = connection.transport().remoteAddress().getAddress();
+        String client = ClientKey.of(address);
+        boolean shared = limits.proxies().stream().anyMatch(proxy -> proxy.contains(address));
+        if (!shared
+                && perClient.getOrDefault(client, 0) >= limits.maxPerClient()
+                && makeRoom(limits.maxPerClient(), client::equals) == 0) {
+            return false;
+        }
+        if (!awaitRoom()) {
+            return false;
+        }
+        present.put(connection, client);
+        perClient.merge(client, 1, Integer::sum);
+        return true;
+    }
+
+    /** Meanwhile further newcomers wait in the queue of the listening socket. */
+    private boolean awaitRoom() {
+        long start = System.nanoTime();
+        while (present.size() >= limits.max() && makeRoom() == 0) {
+            if (System.nanoTime() - start > MAX_WAIT) {
+                return false;
+            }
+            LockSupport.parkNanos(this, PAUSE);
+        }
+        return true;
+    }
+
+    /** It was upgraded, or is over. */
+    void leave(HttpConnection connection) {
+        String client = present.remove(connection);
+        if (client != null) {
+            perClient.computeIfPresent(client, (_, count) -> count > 1 ? count - 1 : null);
+        }
+    }
+
+    /** Closes some, because slots or descriptors are used up; returns how many. */
+    int makeRoom() {
+        return makeRoom(limits.max(), _ -> true);
+    }
+
+    private int makeRoom(int slots, Predicate<String> clients) {
+        List<Candidate> candidates =
+                present.entrySet().stream()
+                        .filter(entry -> clients.test(entry.getValue()))
+                        .filter(entry -> entry.getKey().waiting())
+                        .map(entry -> new Candidate(entry.getKey()))
+                        .toList();
+        Worth least = firstToGo(candidates);
+        List<HttpConnection> leastMissed =
+                candidates.stream()
+                        .filter(each -> each.worth == least && each.age >= MIN_AGE)
+                        .sorted(Comparator.comparingLong(Candidate::age).reversed())
+                        .limit(1 + slots / PART)
+                        .map(Candidate::connection)
+                        .toList();
+        for (HttpConnection connection : leastMissed) {
+            leave(connection);
+            displaced.increment();
+            connection.abort();
+        }
+        return leastMissed.size();
+    }
+
+    /**
+     * Known clients stay while strangers wait, even strangers too young to be displaced. But every
+     * newcomer is such a stranger for a moment, so a few of them do not shield more idle ones.
+     */
+    private static Worth firstToGo(List<Candidate> candidates) {
+        List<Candidate> strangers =
+                candidates.stream().filter(each -> each.worth == Worth.STRANGER).toList();
+        long idle = candidates.stream().filter(each -> each.worth == Worth.IDLE).count();
+        if (idle > strangers.size() && strangers.stream().allMatch(each -> each.age < MIN_AGE)) {
+            return Worth.IDLE;
+        }
+        return strangers.isEmpty() ? Worth.SERVED : Worth.STRANGER;
+    }
+
+    /** As it was when it was looked at: what changes cannot be sorted. */
+    private record Candidate(HttpConnection connection, Worth worth, long age) {
+        Candidate(HttpConnection connection) {
+            this(connection, connection.worth(), System.nanoTime() - connection.since());
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.myriarch.lib.http.transport;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * Limits how many threads compute a TLS handshake step at once, so that in a reconnect storm the
+ * CPU goes to handshakes that will complete. Handshakes in progress have priority. New ones wait in
+ * a short queue, served round-robin by client, or are rejected. A permit covers only computation,
+ * never I/O: otherwise a few silent peers would block all others. Thread-safe.
+ */
+public final class TlsHandshakeLimiter {
+    /**
+     * Fewer than the permits of one client among the {@code PreUpgradeConnectionLimiter}, who make
+     * room by closing the oldest connections: the very ones whose turn has come.
+     */
+    static final int MAX_WAITING = 200;
+
+    /** A peer that has waited longer may give up before its request is answered. */
+    static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+    /** A handshake was not begun because too many others wait. */
+    public static final class BusyException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        BusyException() {
+            super("too many handshakes are waiting");
+        }
+    }
+
+    private record Waiter(long since, CompletableFuture<Boolean> admitted) {}
+
+    private final LongSupplier nanoTime;
+    private final Deque<Waiter> begun = new ArrayDeque<>();
+
+    /** New handshakes by client, in the order of their turns. No queue is empty. */
+    private final SequencedMap<String, Deque<Waiter>> queues = new LinkedHashMap<>();
+
+    private int waiting;
+    private int free;
+
+    /** With a permit for each core. */
+    public TlsHandshakeLimiter() {
+        this(Runtime.getRuntime().availableProcessors(), System::nanoTime);
+    }
+
+    TlsHandshakeLimiter(int permits, LongSupplier nanoTime) {
+        this.free = permits;
+        this.nanoTime = nanoTime;
+    }
+
+    /** When it is full, there is still room at the expense of a client that has more waiting. */
+    synchronized boolean hasRoomFor(String client) {
+        if (waiting < MAX_WAITING) {
+            return true;
+        }
+        Deque<Waiter> own = queues.get(client);
+        return longestQueue().size() > (own == null ? 0 : own.size()) + 1;
+    }
+
+    /** Asks for a permit for a first step. Whoever is answered with true must {@link #leave}. */
+    synchronized CompletableFuture<Boolean> begin(String client) {
+        if (free > 0) {
+            return proceed();
+        }
+        if (!hasRoomFor(client)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        if (waiting == MAX_WAITING) {
+            longestQueue().removeFirst().admitted().complete(false);
+        } else {
+            waiting++;
+        }
+        return join(queues.computeIfAbsent(client, _ -> new ArrayDeque<>()));
+    }
+
+    /** Like {@link #begin} for a later step, which is never refused. */
+    synchronized CompletableFuture<Boolean> proceed() {
+        if (free == 0) {
+            return join(begun);
+        }
+        free--;
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /** Hands the permit to whoever is next. */
+    synchronized void leave() {
+        if (!begun.isEmpty()) {
+            begun.removeFirst().admitted().complete(true);
+            return;
+        }
+        while (!queues.isEmpty()) {
+            Map.Entry<String, Deque<Waiter>> queue = queues.pollFirstEntry();
+            if (admitFrom(queue.getValue())) {
+                if (!queue.getValue().isEmpty()) {
+                    queues.putLast(queue.getKey(), queue.getValue());
+                }
+                return;
+            }
+        }
+        free++;
+    }
+
+    /** False when all in the queue had waited too long. */
+    private boolean admitFrom(Deque<Waiter> queue) {
+        boolean admitted = false;
+        while (!admitted && !queue.isEmpty()) {
+            Waiter next = queue.removeFirst();
+            waiting--;
+            admitted = nanoTime.getAsLong() - next.since() <= MAX_WAIT.toNanos();
+            next.admitted().complete(admitted);
+        }
+        return admitted;
+    }
+
+    private CompletableFuture<Boolean> join(Deque<Waiter> queue) {
+        Waiter waiter = new Waiter(nanoTime.getAsLong(), new CompletableFuture<>());
+        queue.addLast(waiter);
+        return waiter.admitted();
+    }
+
+    private Deque<Waiter> longestQueue() {
+        return Collections.max(queues.values(), Comparator.comparingInt(Deque::size));
+    }
+}

@@ -1,0 +1,24 @@
+package dev.myriarch.lib.outbound;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The response to an {@link HttpCall}, with its whole body in memory.
+ *
+ * @param headers by name; ask for one with {@link #header}
+ */
+public record OutboundResponse(int status, Map<String, List<String>> headers, byte[] body) {
+    /** The first value of a header; the case of its name does not matter. */
+    public Optional<String> header(String name) {
+        return header(headers, name);
+    }
+
+    static Optional<String> header(Map<String, List<String>> headers, String name) {
+        return headers.entrySet().stream()
+                .filter(entry -> entry.getKey().equalsIgnoreCase(name))
+                .flatMap(entry -> entry.getValue().stream())
+                .findFirst();
+    }
+}

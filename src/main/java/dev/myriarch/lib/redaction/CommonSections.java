@@ -1,0 +1,100 @@
+package dev.myriarch.lib.redaction;
+
+import dev.myriarch.lib.base.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Reads and redacts a configuration section by section. No two agents report the same
+ * configuration, because it holds their identity, but a fleet shares its receivers, processors and
+ * exporters. Sections with a secret are not remembered, so the time of an answer confirms no guess.
+ * Thread-safe and bounded.
+ */
+final class CommonSections {
+    private static final List<String> SHARED =
+            List.of("receivers:", "processors:", "exporters:", "connectors:");
+    private static final List<String> OWN = List.of("extensions:", "service:");
+
+    /** An anchor reaches into other sections, and the rest end a line too. */
+    private static final String UNDIVIDABLE = "&\r\u0085\u2028\u2029";
+
+    /** Far below the limits for a whole configuration, which its sections do not share. */
+    private static final int LONGEST_TEXT = 32 << 10;
+
+    private static final int LONGEST_SECTION = 8 << 10;
+    private static final int MOST_SECTIONS = 64;
+
+    private final Map<String, Value> harmless = new ConcurrentHashMap<>();
+
+    /** Empty when the text has to be read as a whole. */
+    Optional<Value> read(String text, UnaryOperator<Value> redact) {
+        if (text.isEmpty()
+                || text.length() > LONGEST_TEXT
+                || UNDIVIDABLE.chars().anyMatch(c -> text.indexOf(c) >= 0)) {
+            return Optional.empty();
+        }
+        List<String> sections = divide(text);
+        if (!sections.stream().allMatch(each -> isAmong(SHARED, each) || isAmong(OWN, each))) {
+            return Optional.empty();
+        }
+        Map<String, Value> entries = new LinkedHashMap<>();
+        for (String section : sections) {
+            if (!(section(section, redact).orElse(null) instanceof Value.Mapping read)) {
+                return Optional.empty();
+            }
+            entries.putAll(read.entries());
+        }
+        // Fewer when a section is there twice.
+        return entries.size() == sections.size()
+                ? Optional.of(new Value.Mapping(entries))
+                : Optional.empty();
+    }
+
+    /**
+     * Before each line that is not indented. A cut inside quotes or brackets leaves a part that
+     * does not parse.
+     */
+    private static List<String> divide(String text) {
+        List<String> sections = new ArrayList<>();
+        int from = 0;
+        for (int line = text.indexOf('\n') + 1;
+                line > 0 && line < text.length();
+                line = text.indexOf('\n', line) + 1) {
+            if (text.charAt(line) != ' ' && text.charAt(line) != '\n') {
+                sections.add(text.substring(from, line));
+                from = line;
+            }
+        }
+        sections.add(text.substring(from));
+        return sections;
+    }
+
+    private static boolean isAmong(List<String> names, String section) {
+        return names.stream().anyMatch(section::startsWith);
+    }
+
+    private Optional<Value> section(String text, UnaryOperator<Value> redact) {
+        Value known = harmless.get(text);
+        if (known != null) {
+            return Optional.of(known);
+        }
+        return ConfigText.parse(text)
+                .map(tree -> {
+                    Value redacted = redact.apply(tree);
+                    if (isAmong(SHARED, text)
+                            && text.length() <= LONGEST_SECTION
+                            && redacted.equals(tree)) {
+                        if (harmless.size() >= MOST_SECTIONS) {
+                            harmless.clear();
+                        }
+                        harmless.put(text, redacted);
+                    }
+                    return redacted;
+                });
+    }
+}

@@ -1,5 +1,0 @@
-/** REST handler of the event stream. */
-@NullMarked
-package dev.myriarch.live.api;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,39 @@
+package dev.myriarch.myrctl.cli;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Formats server responses for output: as versioned JSON for scripts, or as text without control
+ * characters for terminals.
+ */
+public final class OutputText {
+    /** Commands of terminals, ends of lines, and what turns the direction of the text after it. */
+    private static final Pattern STEERING =
+            Pattern.compile(
+                    "[\\p{Cc}\\p{Zl}\\p{Zp}\\x{200E}\\x{200F}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
+
+    private OutputText() {}
+
+    /** For programs: the fields of the API, and the version of this form. */
+    public static String json(Value answer) {
+        Map<String, Value> fields = new LinkedHashMap<>();
+        fields.put("formatVersion", Value.of("1.0"));
+        if (answer instanceof Value.Mapping(Map<String, Value> entries)) {
+            fields.putAll(entries);
+        }
+        return Json.write(new Value.Mapping(fields));
+    }
+
+    /** For people: in one line, and nothing in it that steers a terminal. */
+    public static String shown(Value value) {
+        return plain(value instanceof Value.Text(String text) ? text : Json.write(value));
+    }
+
+    public static String plain(String text) {
+        return STEERING.matcher(text).replaceAll("?");
+    }
+}

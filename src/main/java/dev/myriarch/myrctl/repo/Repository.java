@@ -1,0 +1,127 @@
+package dev.myriarch.myrctl.repo;
+
+import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.fleet.gitops.io.DirectorySource;
+import dev.myriarch.fleet.gitops.io.RepositoryLimits;
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.model.TimeBudget;
+import dev.myriarch.fleet.gitops.sync.RepositorySource;
+import dev.myriarch.fleet.gitops.validate.SnapshotValidator;
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.report.Report;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+
+/**
+ * A folder that was read and checked as the server does it.
+ *
+ * @param folder as reports name it
+ */
+record Repository(String folder, String revision, SnapshotValidator.Result result) {
+    /**
+     * Ends a check that would keep a build host busy for ever; honest repositories take seconds.
+     */
+    private static final Duration BUDGET = Duration.ofMinutes(5);
+
+    /**
+     * @param components what the collectors of samples contain that do not say so themselves
+     * @throws CommandException when the folder cannot be read
+     */
+    static Repository read(CliContext cli, Path folder, Optional<ComponentSet> components) {
+        InstantSource clock = InstantSource.system();
+        RepositorySource source =
+                new DirectorySource(cli.resolve(folder), RepositoryLimits.DEFAULT, clock);
+        return switch (source.fetch(Optional.empty())) {
+            case RepositorySource.Fetch.Failed(String message) ->
+                    throw CommandException.trouble(message);
+            case RepositorySource.Fetch.Unchanged _ ->
+                    throw new IllegalStateException("nothing was known before");
+            case RepositorySource.Fetch.Content content ->
+                    of(cli.shown(folder), content, components);
+        };
+    }
+
+    /**
+     * @param shown how reports name where the content is from
+     */
+    static Repository of(
+            String shown,
+            RepositorySource.Fetch.Content content,
+            Optional<ComponentSet> components) {
+        InstantSource clock = InstantSource.system();
+        return new Repository(
+                shown,
+                content.revision(),
+                SnapshotValidator.validate(
+                        content.revision(),
+                        content.files(),
+                        content.issues(),
+                        until(clock, clock.instant().plus(BUDGET)),
+                        components));
+    }
+
+    private static TimeBudget until(InstantSource clock, Instant deadline) {
+        return () -> clock.instant().isAfter(deadline);
+    }
+
+    List<Issue> issues() {
+        return result.issues();
+    }
+
+    Report report(String command, boolean strict) {
+        Report.Source source = new Report.Source(command, folder, revision);
+        return new Report(source, strict, result.issues(), ReportCases.of(source, result, strict));
+    }
+
+    /**
+     * Lets a command work with what has no errors, so that one broken object does not keep it from
+     * the others. What is left out is told, and when the command cannot do without, all issues are.
+     *
+     * @return exit code
+     * @throws CommandException with all issues when nothing useful is left
+     */
+    int use(CliContext cli, String command, ToIntFunction<Snapshot> work) {
+        if (result.snapshot().isPresent()) {
+            return work.applyAsInt(result.snapshot().get());
+        }
+        Snapshot sound = result.soundPart();
+        if (sound.fleets().isEmpty()) {
+            throw CommandException.invalid(report(command, false));
+        }
+        int exitCode;
+        try {
+            exitCode = work.applyAsInt(sound);
+        } catch (CommandException e) {
+            throw CommandException.invalid(report(command, false));
+        }
+        Set<String> left = new TreeSet<>();
+        result.objects().forEach(each -> left.add(each.meta().key()));
+        issues().stream().filter(Issue::isError).forEach(each -> left.add(each.object()));
+        sound.objects().forEach(each -> left.remove(each.meta().key()));
+        left.remove("");
+        cli.err()
+                .println(
+                        "the repository is not valid; skipping what has errors%s. Run \"myrctl validate\" for details"
+                                .formatted(left.isEmpty() ? "" : ": " + String.join(", ", left)));
+        return exitCode;
+    }
+
+    /**
+     * The snapshot for commands that need a valid repository.
+     *
+     * @throws CommandException with all issues when there is none
+     */
+    Snapshot snapshot(String command) {
+        return result.snapshot()
+                .orElseThrow(() -> CommandException.invalid(report(command, false)));
+    }
+}

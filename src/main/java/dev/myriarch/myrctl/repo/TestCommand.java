@@ -1,0 +1,148 @@
+package dev.myriarch.myrctl.repo;
+
+import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.fleet.gitops.model.SampleAgent;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.FormatOption;
+import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.report.Report;
+import dev.myriarch.myrctl.report.ReportFormat;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Compares what the samples render with what is checked in. */
+@Command(
+        name = "test",
+        description = {
+            "Compares each sample agent's configuration with samples/golden/<sample>.yaml,"
+                    + " so reviewers can see how a change affects agents.",
+            "Exit codes: 0 all equal, 1 differs, 2 usage or other error."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = MyrctlVersion.class)
+public final class TestCommand implements Callable<Integer> {
+    private final CliContext cli;
+
+    @Mixin private final RepositoryOptions repository = new RepositoryOptions();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
+
+    @Option(
+            names = "--update",
+            description = "Rewrites the golden files and deletes those without a sample.")
+    private boolean update;
+
+    public TestCommand(CliContext cli) {
+        this.cli = cli;
+    }
+
+    @Override
+    public Integer call() {
+        boolean junit = outputFormat.choice(List.of("text", "junit")).equals("junit");
+        Repository read = repository.read(cli);
+        // Nothing is written of a part: the samples of the rest would lose their files.
+        return update
+                ? test(read, read.snapshot("test"), junit)
+                : read.use(cli, "test", snapshot -> test(read, snapshot, junit));
+    }
+
+    private int test(Repository read, Snapshot snapshot, boolean junit) {
+        GoldenDirectory golden = GoldenDirectory.of(cli.resolve(repository.folder(cli)));
+        List<Report.Case> cases = compare(snapshot, golden);
+        Report report =
+                new Report(
+                        new Report.Source("test", read.folder(), read.revision()),
+                        false,
+                        List.of(),
+                        cases);
+        if (junit) {
+            cli.out().print(ReportFormat.JUNIT.write(report));
+        } else {
+            print(cases);
+        }
+        return report.passed() ? 0 : CommandException.NEGATIVE;
+    }
+
+    private List<Report.Case> compare(Snapshot snapshot, GoldenDirectory golden) {
+        Optional<ComponentSet> components = repository.components(cli);
+        Set<String> left = golden.names();
+        List<Report.Case> cases = new ArrayList<>();
+        for (SampleAgent sample :
+                snapshot.samples().stream()
+                        .sorted(Comparator.comparing(SampleAgent::name))
+                        .toList()) {
+            String rendered = SampleRendering.of(snapshot, sample, components).text();
+            boolean known = left.remove(sample.name());
+            Report.Outcome outcome =
+                    known
+                            ? compare(golden.read(sample.name()), rendered)
+                            : new Report.Outcome.Failed(
+                                    "has no golden file", "\"myrctl test --update\" writes it\n");
+            cases.add(
+                    new Report.Case(
+                            "golden",
+                            sample.name(),
+                            updated(golden, sample.name(), rendered, outcome)));
+        }
+        for (String name : left) {
+            cases.add(new Report.Case("golden", name, orphan(golden, name)));
+        }
+        return cases;
+    }
+
+    private static Report.Outcome compare(String expected, String rendered) {
+        if (expected.equals(rendered)) {
+            return new Report.Outcome.Passed("");
+        }
+        String hunks = LineDiff.hunks(expected, rendered);
+        return new Report.Outcome.Failed(
+                "differs from its golden file", hunks.isEmpty() ? "only in line endings\n" : hunks);
+    }
+
+    private Report.Outcome updated(
+            GoldenDirectory golden, String name, String rendered, Report.Outcome outcome) {
+        if (!update || outcome instanceof Report.Outcome.Passed) {
+            return outcome;
+        }
+        golden.write(name, rendered);
+        return new Report.Outcome.Passed("written\n");
+    }
+
+    private Report.Outcome orphan(GoldenDirectory golden, String name) {
+        if (update) {
+            golden.delete(name);
+            return new Report.Outcome.Passed("deleted\n");
+        }
+        return new Report.Outcome.Failed(
+                "has a golden file, but there is no such sample",
+                "\"myrctl test --update\" deletes it\n");
+    }
+
+    private void print(List<Report.Case> cases) {
+        long failed = 0;
+        for (Report.Case each : cases) {
+            String text =
+                    switch (each.outcome()) {
+                        case Report.Outcome.Passed(String remarks) ->
+                                remarks.isEmpty() ? "" : each.name() + ": " + remarks;
+                        case Report.Outcome.Failed(String summary, String details) -> {
+                            failed++;
+                            yield each.name() + " " + summary + "\n" + details;
+                        }
+                        case Report.Outcome.Skipped(String reason) ->
+                                each.name() + ": " + reason + "\n";
+                    };
+            cli.out().print(text);
+        }
+        cli.out().println("%d of %d as expected".formatted(cases.size() - failed, cases.size()));
+    }
+}

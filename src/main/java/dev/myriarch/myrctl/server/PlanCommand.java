@@ -1,0 +1,117 @@
+package dev.myriarch.myrctl.server;
+
+import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.fleet.gitops.sync.RepositorySource;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.FormatOption;
+import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.repo.RepositoryFiles;
+import dev.myriarch.platform.gen.GitOpsPlanFileDto;
+import dev.myriarch.platform.gen.GitOpsPlanRequestDto;
+import dev.myriarch.platform.gen.Operation;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What a revision would do to the agents that a server knows. */
+@Command(
+        name = "plan",
+        description = {
+            "Previews what a folder or branch would do to a server's agents: which lose"
+                    + " their fleet, which get what change, in which waves and how long it would"
+                    + " take. Changes nothing.",
+            "Exit codes: 0 the revision is valid, 1 it is not, 2 usage or other error, 4"
+                    + " not signed in or not permitted, 5 no answer."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = MyrctlVersion.class)
+public final class PlanCommand implements Callable<Integer> {
+    private final CliContext cli;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "DIR",
+            description =
+                    "Folder with the GitOps objects (default: gitops if it exists, else"
+                            + " the current folder).")
+    private @Nullable Path folder;
+
+    @Option(
+            names = "--branch",
+            paramLabel = "NAME",
+            description = "A branch of the server's repository, instead of a folder.")
+    private @Nullable String branch;
+
+    @Option(names = "--stat", description = "Leaves out the changed lines.")
+    private boolean stat;
+
+    @Mixin private final ServerOptions options = new ServerOptions();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
+
+    public PlanCommand(CliContext cli) {
+        this.cli = cli;
+    }
+
+    @Override
+    public Integer call() {
+        String form = outputFormat.choice(List.of("text", "json", "markdown"));
+        GitOpsPlanRequestDto asked = request();
+        try (RestClient server = options.connect(cli)) {
+            Value plan = server.post(Operation.PLAN_GIT_OPS_REVISION, Map.of(), asked.toValue());
+            cli.out()
+                    .print(
+                            switch (form) {
+                                case "json" -> OutputText.json(plan) + "\n";
+                                case "markdown" -> PlanFormatter.markdown(plan, !stat);
+                                default -> PlanFormatter.text(plan, !stat);
+                            });
+            return PlanFormatter.isValid(plan) ? 0 : CommandException.NEGATIVE;
+        }
+    }
+
+    private GitOpsPlanRequestDto request() {
+        if (branch != null) {
+            if (folder != null) {
+                throw CommandException.trouble("give either a folder or --branch");
+            }
+            return new GitOpsPlanRequestDto(Optional.of(branch), Optional.empty());
+        }
+        RepositorySource.Fetch.Content content =
+                RepositoryFiles.read(cli, Optional.ofNullable(folder).orElseGet(cli::repository));
+        // Such files are not sent, so the server would call a revision valid that it refuses later.
+        for (Issue issue : content.issues()) {
+            if (issue.isError()) {
+                throw CommandException.negative(
+                        "the repository is not valid: "
+                                + OutputText.plain(
+                                        issue.file().isEmpty()
+                                                ? issue.message()
+                                                : issue.file() + ": " + issue.message()));
+            }
+        }
+        List<GitOpsPlanFileDto> files = new ArrayList<>();
+        for (RepositoryFile file : content.files()) {
+            String text =
+                    RepositoryFiles.text(file)
+                            .orElseThrow(() ->
+                                    CommandException.trouble(
+                                            OutputText.plain(file.path()) + " is not in UTF-8"));
+            files.add(new GitOpsPlanFileDto(file.path(), text));
+        }
+        return new GitOpsPlanRequestDto(Optional.empty(), Optional.of(files));
+    }
+}

@@ -1,0 +1,266 @@
+package dev.myriarch.myrctl.server;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.report.Markdown;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Formats a plan as text or Markdown: first the warnings about what is lost, then the changes of
+ * each fleet.
+ */
+final class PlanFormatter {
+    private static final int SHORT_REVISION = 12;
+    private static final String LEFT_OUT =
+            "\nThe diff is too long for a comment; `myrctl plan` shows it.\n";
+
+    private PlanFormatter() {}
+
+    static boolean isValid(Value plan) {
+        return is(plan, "valid");
+    }
+
+    static String text(Value plan, boolean withLines) {
+        StringBuilder out = new StringBuilder();
+        for (String line : warnings(plan)) {
+            out.append("! ").append(line).append('\n');
+        }
+        for (Value fleet : ResponseFields.list(plan, "fleets")) {
+            out.append(title(fleet)).append('\n');
+            details(fleet).forEach(line -> out.append("    ").append(line).append('\n'));
+            for (Value change :
+                    withLines ? ResponseFields.list(fleet, "changes") : List.<Value>of()) {
+                out.append(header(change)).append(lines(change));
+            }
+        }
+        return out.append(sum(plan)).append('\n').toString();
+    }
+
+    /** A comment for a merge request; the first line lets a bot find and replace its own. */
+    static String markdown(Value plan, boolean withLines) {
+        StringBuilder out = new StringBuilder("<!-- myrctl:plan -->\n### ");
+        out.append(Markdown.escaped(sum(plan))).append('\n');
+        out.append(
+                fitting(
+                        warnings(plan).stream()
+                                .map(line -> "\n> ⚠️ " + Markdown.escaped(line) + "\n")
+                                .toList(),
+                        Markdown.COMMENT_LIMIT / 3,
+                        "warnings"));
+        List<Value> fleets = ResponseFields.list(plan, "fleets");
+        // Diffs get the room that is left when every fleet is named.
+        int room = Markdown.COMMENT_LIMIT - out.length();
+        int spare =
+                room
+                        - fleets.stream()
+                                .mapToInt(each -> summary(each).length() + LEFT_OUT.length())
+                                .sum();
+        List<String> blocks = new ArrayList<>();
+        for (Value fleet : fleets) {
+            String diffs = withLines ? diffs(fleet) : "";
+            boolean fits = diffs.isEmpty() || diffs.length() <= spare;
+            spare -= fits ? diffs.length() : 0;
+            blocks.add(summary(fleet) + (fits ? diffs : LEFT_OUT));
+        }
+        return out.append(fitting(blocks, room, "fleets")).toString();
+    }
+
+    /** As many blocks as there is room for, and the number of the others. */
+    private static String fitting(List<String> blocks, int room, String what) {
+        StringBuilder out = new StringBuilder();
+        for (int index = 0; index < blocks.size(); index++) {
+            if (out.length() + blocks.get(index).length() > room) {
+                return out + "\n… and %d more %s.\n".formatted(blocks.size() - index, what);
+            }
+            out.append(blocks.get(index));
+        }
+        return out.toString();
+    }
+
+    private static String summary(Value fleet) {
+        return details(fleet).stream()
+                .map(line -> "- " + Markdown.escaped(line) + "\n")
+                .collect(
+                        Collectors.joining(
+                                "", "\n**" + Markdown.escaped(title(fleet)) + "**\n\n", ""));
+    }
+
+    private static String diffs(Value fleet) {
+        return ResponseFields.list(fleet, "changes").stream()
+                .map(change ->
+                        "\n<details><summary>%s</summary>\n\n%s\n</details>\n"
+                                .formatted(agents(change), Markdown.fenced("diff", lines(change))))
+                .collect(Collectors.joining());
+    }
+
+    private static List<String> warnings(Value plan) {
+        List<String> lines = new ArrayList<>();
+        ResponseFields.list(plan, "losses").forEach(loss -> lines.add(loss(loss)));
+        ResponseFields.list(plan, "fleets").stream()
+                .filter(fleet -> ResponseFields.number(fleet, "atOnce") > 0)
+                .forEach(fleet -> lines.add(withoutRollout(fleet)));
+        String confirmation = plain(plan, "confirmation");
+        if (!confirmation.isEmpty()) {
+            lines.add(confirmation);
+        }
+        List<Value> removed = ResponseFields.list(plan, "removed");
+        if (!removed.isEmpty()) {
+            lines.add(
+                    "deleted: "
+                            + removed.stream()
+                                    .map(OutputText::shown)
+                                    .collect(Collectors.joining(", ")));
+        }
+        for (Value issue : ResponseFields.list(plan, "issues")) {
+            if (plain(issue, "severity").equals("info")) {
+                // A note would head every merge request as a warning; validate shows it.
+                continue;
+            }
+            lines.add(
+                    "%s: %s:%d: %s"
+                            .formatted(
+                                    plain(issue, "severity"),
+                                    plain(issue, "file"),
+                                    ResponseFields.number(issue, "line"),
+                                    plain(issue, "message")));
+        }
+        return lines;
+    }
+
+    private static String withoutRollout(Value fleet) {
+        long agents = ResponseFields.number(fleet, "atOnce");
+        return ("%d %s of %s would change without a rollout; with \"joining: waves\" in the fleet's"
+                        + " RolloutPolicy, agents that enter it go through its waves")
+                .formatted(agents, agents == 1 ? "agent" : "agents", plain(fleet, "name"));
+    }
+
+    private static String loss(Value loss) {
+        String fleet = plain(loss, "fleet");
+        return "%s%s %s: %s (%s)"
+                .formatted(
+                        agents(loss),
+                        fleet.isEmpty() ? "" : " of " + fleet,
+                        ResponseFields.number(loss, "agents") == 1
+                                ? "keeps its configuration"
+                                : "keep their configuration",
+                        plain(loss, "reason"),
+                        ResponseFields.list(loss, "examples").stream()
+                                .map(OutputText::shown)
+                                .collect(Collectors.joining(", ")));
+    }
+
+    private static String title(Value fleet) {
+        return "%s: %d of %s"
+                .formatted(
+                        plain(fleet, "name"),
+                        ResponseFields.number(fleet, "changed"),
+                        agents(fleet));
+    }
+
+    private static List<String> details(Value fleet) {
+        List<String> lines = new ArrayList<>();
+        long atOnce = ResponseFields.number(fleet, "atOnce");
+        if (atOnce > 0) {
+            lines.add("at once: " + atOnce);
+        }
+        List<Value> waves = ResponseFields.list(fleet, "rollout.waves");
+        if (!waves.isEmpty()) {
+            lines.add(
+                    "waves of the policy %s: %s"
+                            .formatted(
+                                    plain(fleet, "rollout.policy"),
+                                    waves.stream()
+                                            .map(PlanFormatter::wave)
+                                            .collect(Collectors.joining(", "))));
+            lines.add(
+                    "%s: %s"
+                            .formatted(
+                                    end(
+                                            time(fleet, "rollout.estimate.earliestEnd"),
+                                            time(fleet, "rollout.estimate.latestEnd")),
+                                    plain(fleet, "rollout.estimate.because")));
+        }
+        String replaces = plain(fleet, "rollout.replaces");
+        String follows = plain(fleet, "rollout.follows");
+        if (!replaces.isEmpty()) {
+            lines.add("ends the rollout " + replaces);
+        }
+        if (!follows.isEmpty()) {
+            lines.add("starts after the rollout " + follows);
+        }
+        String version = plain(fleet, "version.to");
+        if (!version.isEmpty()) {
+            lines.add(
+                    "version %s for %d, by %s"
+                            .formatted(
+                                    version,
+                                    ResponseFields.number(fleet, "version.agents"),
+                                    plain(fleet, "version.executor")));
+        }
+        return lines;
+    }
+
+    private static String end(String earliest, String latest) {
+        if (earliest.isEmpty()) {
+            return "finish time unknown";
+        }
+        return latest.isEmpty()
+                ? "done at %s at the earliest".formatted(earliest)
+                : "done between %s and %s".formatted(earliest, latest);
+    }
+
+    /** To the second: it is an estimate. */
+    private static String time(Value value, String path) {
+        return plain(value, path).replaceFirst("\\.\\d+Z$", "Z");
+    }
+
+    private static String wave(Value wave) {
+        long offline = ResponseFields.number(wave, "offline");
+        return "%s %d%s%s"
+                .formatted(
+                        plain(wave, "name"),
+                        ResponseFields.number(wave, "agents"),
+                        offline > 0 ? " (%d offline)".formatted(offline) : "",
+                        is(wave, "requireApproval") ? " after an approval" : "");
+    }
+
+    private static String header(Value change) {
+        return "--- now: %s\n+++ then: %s\n".formatted(agents(change), agents(change));
+    }
+
+    private static String lines(Value change) {
+        if (change.at("diff").equals(Value.of(""))) {
+            return "(only secrets change)\n";
+        }
+        String diff = ResponseFields.text(change, "diff");
+        return diff.isEmpty()
+                ? "(not compared)\n"
+                : diff.lines().map(OutputText::plain).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static String sum(Value plan) {
+        String revision = plain(plan, "revision");
+        String name = revision.substring(0, Math.min(SHORT_REVISION, revision.length()));
+        return isValid(plan)
+                ? "revision %s changes %d of %s"
+                        .formatted(name, ResponseFields.number(plan, "changed"), agents(plan))
+                : "revision %s is not valid and would not be applied".formatted(name);
+    }
+
+    private static String agents(Value value) {
+        long agents = ResponseFields.number(value, "agents");
+        return agents + (agents == 1 ? " agent" : " agents");
+    }
+
+    private static String plain(Value value, String path) {
+        return OutputText.plain(ResponseFields.text(value, path));
+    }
+
+    private static boolean is(Value value, String path) {
+        return ResponseFields.at(value, path).equals(Optional.of(Value.of(true)));
+    }
+}

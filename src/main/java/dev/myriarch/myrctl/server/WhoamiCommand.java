@@ -1,0 +1,58 @@
+package dev.myriarch.myrctl.server;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.FormatOption;
+import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.platform.gen.Operation;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Says who the server takes the user for. */
+@Command(
+        name = "whoami",
+        description = {
+            "Shows who you are signed in as, and your permissions.",
+            "Exit codes: 0 signed in, 2 usage or other error, 4 not signed in, 5 no answer."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = MyrctlVersion.class)
+public final class WhoamiCommand implements Callable<Integer> {
+    private final CliContext cli;
+
+    @Mixin private final ServerOptions options = new ServerOptions();
+    @Mixin private final FormatOption outputFormat = new FormatOption();
+
+    public WhoamiCommand(CliContext cli) {
+        this.cli = cli;
+    }
+
+    @Override
+    public Integer call() {
+        boolean json = outputFormat.isJson("text");
+        try (RestClient server = options.connect(cli)) {
+            Value me = server.get(Operation.GET_ME, Map.of(), List.of());
+            cli.out()
+                    .println(
+                            json
+                                    ? OutputText.json(me)
+                                    : "%s (%s): %s"
+                                            .formatted(
+                                                    ResponseFields.text(me, "name"),
+                                                    ResponseFields.text(me, "role"),
+                                                    String.join(
+                                                            ", ",
+                                                            ResponseFields.list(me, "permissions")
+                                                                    .stream()
+                                                                    .map(OutputText::shown)
+                                                                    .toList())));
+            return 0;
+        }
+    }
+}

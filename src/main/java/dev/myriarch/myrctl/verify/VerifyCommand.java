@@ -1,0 +1,131 @@
+package dev.myriarch.myrctl.verify;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.evidence.Envelope;
+import dev.myriarch.platform.evidence.EvidenceException;
+import dev.myriarch.platform.evidence.VerificationKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks what a server has signed, without asking it. */
+@Command(
+        name = "verify",
+        description = {
+            "Verifies the signature on rollout evidence and prints a summary.",
+            "myrctl verify evidence FILE --key PEM. Works offline.",
+            "Exit codes: 0 verified, 1 changed or signed by another server, 2 usage or"
+                    + " other error."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = MyrctlVersion.class)
+public final class VerifyCommand implements Callable<Integer> {
+    private final CliContext cli;
+
+    @Parameters(index = "0", paramLabel = "WHAT", description = "evidence.")
+    private String what = "";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = "The file from myrctl rollout evidence or the rollout page.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--key",
+            paramLabel = "PEM",
+            required = true,
+            description =
+                    "File with the server's public keys, saved beforehand from"
+                            + " /.well-known/myriarch-signing-key.pem.")
+    private Path keys = Path.of("");
+
+    @Option(names = "--print", description = "Prints the full evidence as JSON.")
+    private boolean print;
+
+    public VerifyCommand(CliContext cli) {
+        this.cli = cli;
+    }
+
+    @Override
+    public Integer call() {
+        if (!what.equals("evidence")) {
+            throw CommandException.trouble(
+                    "\"%s\" cannot be verified; only evidence can".formatted(what));
+        }
+        List<VerificationKey> trusted = trusted();
+        byte[] signed = read(file);
+        Value evidence;
+        try {
+            evidence = Envelope.open(signed, Envelope.ROLLOUT, trusted);
+        } catch (EvidenceException e) {
+            throw CommandException.negative(
+                    "%s: %s".formatted(file, OutputText.plain(String.valueOf(e.getMessage()))));
+        }
+        if (print) {
+            cli.out().println(Json.write(evidence));
+        } else {
+            summary(evidence).forEach(line -> cli.out().println(OutputText.plain(line)));
+        }
+        return 0;
+    }
+
+    private List<VerificationKey> trusted() {
+        try {
+            return VerificationKey.readAll(new String(read(keys), StandardCharsets.UTF_8));
+        } catch (EvidenceException e) {
+            throw CommandException.trouble("%s: %s".formatted(keys, e.getMessage()));
+        }
+    }
+
+    private byte[] read(Path path) {
+        try {
+            return Files.readAllBytes(cli.resolve(path));
+        } catch (IOException e) {
+            throw CommandException.trouble("cannot read %s: %s".formatted(path, e));
+        }
+    }
+
+    private static List<String> summary(Value evidence) {
+        List<Value> hosts = ResponseFields.list(evidence, "hosts");
+        Map<String, Integer> ends = new TreeMap<>();
+        hosts.forEach(host -> ends.merge(ResponseFields.text(host, "status"), 1, Integer::sum));
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "OK: signed, and not changed since",
+                                "rollout %s of fleet %s: %s to %s, %s"
+                                        .formatted(
+                                                ResponseFields.text(evidence, "rolloutId"),
+                                                ResponseFields.text(evidence, "fleetName"),
+                                                ResponseFields.text(evidence, "kind"),
+                                                ResponseFields.text(evidence, "toRef"),
+                                                ResponseFields.text(evidence, "status")),
+                                "hosts: %d %s".formatted(hosts.size(), ends)));
+        for (Value decision : ResponseFields.list(evidence, "decisions")) {
+            String name = ResponseFields.text(decision, "actorName");
+            lines.add(
+                    "%s %s: %s"
+                            .formatted(
+                                    ResponseFields.text(decision, "time"),
+                                    name.isEmpty() ? ResponseFields.text(decision, "actor") : name,
+                                    ResponseFields.text(decision, "message")));
+        }
+        return lines;
+    }
+}

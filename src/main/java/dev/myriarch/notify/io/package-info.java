@@ -1,5 +1,0 @@
-/** Sends notifications. */
-@NullMarked
-package dev.myriarch.notify.io;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package dev.myriarch.platform.audit.api;
+
+import static java.util.Map.entry;
+
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.gen.Operation;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the audit log calls the operations that change something. An operation that is not GET is in
+ * one of the two lists; a test holds them against the contract.
+ */
+final class AuditedOperations {
+    static final Map<Operation, AuditAction> CHANGES =
+            Map.ofEntries(
+                    entry(Operation.LOGOUT, AuditAction.LOGOUT),
+                    entry(Operation.UPDATE_USER, AuditAction.UPDATE_USER),
+                    entry(Operation.END_SESSIONS_OF_USER, AuditAction.END_SESSION),
+                    entry(Operation.END_SESSION, AuditAction.END_SESSION),
+                    entry(Operation.SET_READ_ONLY, AuditAction.SET_READ_ONLY),
+                    entry(Operation.RESTART_AGENT, AuditAction.RESTART_AGENT),
+                    entry(Operation.RESYNC_AGENT, AuditAction.RESYNC_AGENT),
+                    entry(Operation.REENROLL_AGENT, AuditAction.REENROLL_AGENT),
+                    entry(Operation.DELETE_AGENT, AuditAction.DELETE_AGENT),
+                    entry(Operation.CREATE_SAVED_FILTER, AuditAction.CREATE_SAVED_FILTER),
+                    entry(Operation.DELETE_SAVED_FILTER, AuditAction.DELETE_SAVED_FILTER),
+                    entry(Operation.SELECT_FLEET_VERSION, AuditAction.SELECT_VERSION),
+                    entry(Operation.CLEAR_FLEET_VERSION_SELECTION, AuditAction.CLEAR_VERSION),
+                    entry(Operation.CREATE_API_TOKEN, AuditAction.CREATE_API_TOKEN),
+                    entry(Operation.REVOKE_API_TOKEN, AuditAction.REVOKE_API_TOKEN),
+                    entry(Operation.CREATE_ENROLLMENT_TOKEN, AuditAction.CREATE_ENROLLMENT_TOKEN),
+                    entry(Operation.REVOKE_ENROLLMENT_TOKEN, AuditAction.REVOKE_ENROLLMENT_TOKEN),
+                    entry(Operation.PREFETCH_ARTIFACTS, AuditAction.PREFETCH_ARTIFACTS),
+                    entry(Operation.DELETE_ARTIFACT, AuditAction.DELETE_ARTIFACT),
+                    entry(Operation.TRIGGER_GIT_OPS_SYNC, AuditAction.SYNC),
+                    entry(Operation.CONFIRM_GIT_OPS_REVISION, AuditAction.CONFIRM_REVISION),
+                    entry(Operation.PAUSE_ROLLOUT, AuditAction.PAUSE_ROLLOUT),
+                    entry(Operation.RESUME_ROLLOUT, AuditAction.RESUME_ROLLOUT),
+                    entry(Operation.ABORT_ROLLOUT, AuditAction.ABORT_ROLLOUT),
+                    entry(Operation.APPROVE_ROLLOUT_WAVE, AuditAction.APPROVE_WAVE),
+                    entry(Operation.ROLLBACK_ROLLOUT, AuditAction.ROLL_BACK_ROLLOUT),
+                    entry(Operation.RETRY_FAILED_ROLLOUT_TARGETS, AuditAction.RETRY_ROLLOUT),
+                    entry(Operation.OVERRIDE_ROLLOUT_FREEZE, AuditAction.OVERRIDE_FREEZE),
+                    entry(Operation.REFRESH_RELEASES, AuditAction.REFRESH_RELEASES),
+                    entry(Operation.ACKNOWLEDGE_RELEASE, AuditAction.ACKNOWLEDGE_RELEASE),
+                    entry(Operation.TEST_NOTIFICATION_CHANNEL, AuditAction.TEST_CHANNEL));
+
+    /** They are no GET and change nothing, or say themselves what becomes of them. */
+    static final Set<Operation> OTHERS =
+            Set.of(
+                    // Sign-ins are recorded with who tried, also without a caller.
+                    Operation.DEV_LOGIN,
+                    Operation.BOOTSTRAP_LOGIN,
+                    Operation.PROGRAM_LOGIN,
+                    // Becomes a sign-in or nothing.
+                    Operation.CREATE_PROGRAM_CODE,
+                    // Say how a host is installed; what then connects is an event of the agent.
+                    Operation.GET_INSTALL_PLAN,
+                    Operation.RENDER_INSTALL_COMMANDS,
+                    // Compute what would be.
+                    Operation.PLAN_GIT_OPS_REVISION,
+                    Operation.MATCH_FLEETS,
+                    Operation.RENDER_BLUEPRINT,
+                    // A forge says that there may be a new revision; what is applied is recorded.
+                    Operation.GITOPS_WEBHOOK);
+
+    private AuditedOperations() {}
+
+    /** Empty when the operation changes nothing. */
+    static Optional<AuditAction> action(String operationId) {
+        return CHANGES.entrySet().stream()
+                .filter(each -> each.getKey().operationId().equals(operationId))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+}

@@ -1,0 +1,15 @@
+package dev.myriarch.platform.auth;
+
+/**
+ * Where a session is used from, as people recognize it.
+ *
+ * @param address IP address of the client
+ * @param agent what the browser calls itself, shortened; it may say anything
+ */
+public record Browser(String address, String agent) {
+    private static final int LONGEST_AGENT = 300;
+
+    public Browser {
+        agent = agent.length() <= LONGEST_AGENT ? agent : agent.substring(0, LONGEST_AGENT);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.myriarch.platform.auth.api;
+
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.lib.http.rest.ApiRequest;
+import dev.myriarch.lib.http.rest.ApiResponse;
+import dev.myriarch.platform.auth.token.EnrollmentToken;
+import dev.myriarch.platform.auth.token.EnrollmentTokenRequest;
+import dev.myriarch.platform.auth.token.EnrollmentTokenUse;
+import dev.myriarch.platform.auth.token.EnrollmentTokens;
+import dev.myriarch.platform.domain.Principal;
+import dev.myriarch.platform.gen.CreatedEnrollmentTokenDto;
+import dev.myriarch.platform.gen.EnrollmentTokenDto;
+import dev.myriarch.platform.gen.EnrollmentTokenListDto;
+import dev.myriarch.platform.gen.EnrollmentTokenRequestDto;
+import dev.myriarch.platform.gen.Operation;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/** The tokens with which agents connect. Thread-safe. */
+public final class EnrollmentTokenHandlers {
+    private final EnrollmentTokens tokens;
+
+    public EnrollmentTokenHandlers(EnrollmentTokens tokens) {
+        this.tokens = tokens;
+    }
+
+    public Map<Operation, ApiHandler> handlers() {
+        return Map.of(
+                Operation.LIST_ENROLLMENT_TOKENS, _ -> list(),
+                Operation.CREATE_ENROLLMENT_TOKEN, this::create,
+                Operation.REVOKE_ENROLLMENT_TOKEN, this::revoke);
+    }
+
+    private ApiResponse list() {
+        return ApiResponse.json(
+                new EnrollmentTokenListDto(
+                                tokens.list().stream().map(EnrollmentTokenHandlers::body).toList())
+                        .toValue());
+    }
+
+    private ApiResponse create(ApiRequest request) throws IOException {
+        EnrollmentTokenRequestDto wanted = EnrollmentTokenRequestDto.read(request.json());
+        EnrollmentTokens.Created created;
+        try {
+            created =
+                    tokens.create(
+                            new EnrollmentTokenRequest(
+                                    wanted.name(),
+                                    wanted.labels().orElse(Map.of()),
+                                    wanted.multiplex().orElse(false),
+                                    wanted.expiresAt()),
+                            actor(request));
+        } catch (IllegalArgumentException refused) {
+            throw new MyriarchException(
+                    ErrorCode.VALIDATION_FAILED, String.valueOf(refused.getMessage()), refused);
+        }
+        EnrollmentTokenUse unused = new EnrollmentTokenUse(created.token(), 0, 0, Optional.empty());
+        return ApiResponse.json(
+                201, new CreatedEnrollmentTokenDto(body(unused), created.text()).toValue());
+    }
+
+    private ApiResponse revoke(ApiRequest request) {
+        String id = request.path("id");
+        if (!request.uuid("id")
+                .flatMap(token -> tokens.revoke(token, actor(request)))
+                .isPresent()) {
+            throw new MyriarchException(ErrorCode.NOT_FOUND, "there is no enrollment token " + id);
+        }
+        return ApiResponse.noContent();
+    }
+
+    private static String actor(ApiRequest request) {
+        return request.required(Principal.class).reference();
+    }
+
+    private static EnrollmentTokenDto body(EnrollmentTokenUse use) {
+        EnrollmentToken token = use.token();
+        return new EnrollmentTokenDto(
+                token.id().toString(),
+                token.name(),
+                token.prefix(),
+                token.labels(),
+                token.multiplex(),
+                token.createdBy(),
+                token.createdAt(),
+                token.expiresAt(),
+                use.lastUsedAt(),
+                token.revokedAt(),
+                use.useCount(),
+                use.agents());
+    }
+}

@@ -1,0 +1,19 @@
+package dev.myriarch.platform.auth.token;
+
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * An enrollment token with how it is used.
+ *
+ * @param agents that belong to it and cannot come with another one
+ * @param useCount how often agents connected with it
+ */
+public record EnrollmentTokenUse(
+        EnrollmentToken token, long agents, long useCount, Optional<Instant> lastUsedAt) {
+    public EnrollmentTokenUse {
+        Objects.requireNonNull(token, "token");
+        Objects.requireNonNull(lastUsedAt, "lastUsedAt");
+    }
+}

@@ -1,0 +1,548 @@
+package dev.myriarch.platform.domain;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Every code that an issue of a GitOps repository can have, with what people need to mend it. The
+ * reference page and {@code myrctl explain} come from here. Codes are stable: scripts and
+ * dashboards match them.
+ */
+public enum IssueCode {
+    YAML_SYNTAX(
+            Weight.ERROR,
+            "The file is not valid UTF-8 YAML, has a duplicate key, or is nested too deeply.",
+            """
+            spec:
+            \tconfig: {}        # a tab as indentation
+            """,
+            "Check the line and column. Indent with spaces, write each key once, save the file as UTF-8,"
+                    + " and put text with special characters in quotes."),
+    UNKNOWN_FIELD(
+            Weight.ERROR,
+            "This kind of object has no such field.",
+            """
+            kind: Fleet
+            spec:
+              blueprnt: linux-host
+            """,
+            "Correct the name; the message suggests the closest match. Unknown fields are errors so that"
+                    + " typos are not silently ignored."),
+    INVALID_NAME(
+            Weight.ERROR,
+            "A name is not valid.",
+            """
+            metadata:
+              name: Linux_Hosts
+            """,
+            "Object names have 1 to 63 characters from a-z, 0-9 and -, with no - at either end."
+                    + " Parameter names start with a letter and contain letters, digits and _."),
+    DUPLICATE_OBJECT(
+            Weight.ERROR,
+            "Two objects of the same kind have the same name.",
+            """
+            kind: Fleet
+            metadata: {name: linux-hosts}   # also in another file
+            """,
+            "Rename or delete one of them; the message says where the other one is."),
+    INVALID_FIELD(
+            Weight.BOTH,
+            "A field has the wrong type or an invalid value.",
+            """
+            kind: Fleet
+            spec:
+              priority: high       # must be an integer
+            """,
+            "Change the value as the message describes. Selectors, parameters, policies and executors"
+                    + " have their own codes. As a warning: a remove path uses dots instead of ::, or a fleet has a distribution that the server cannot install."),
+    MISSING_FIELD(
+            Weight.BOTH,
+            "A required field or block is missing.",
+            """
+            kind: Fleet
+            spec: {}             # which blueprint?
+            """,
+            "Add the field named in the message. As a warning: an executor is set without a version to"
+                    + " roll out, or a file is empty."),
+    UNKNOWN_API_VERSION(
+            Weight.ERROR,
+            "The document uses an unsupported apiVersion.",
+            "apiVersion: myriarch.dev/v2",
+            "Set apiVersion: myriarch.dev/v1alpha1, or use a release that supports the version."),
+    UNKNOWN_KIND(
+            Weight.ERROR,
+            "The object kind is unknown.",
+            "kind: Flet",
+            "Correct the name; the message lists the valid kinds."),
+    SELECTOR_INVALID(
+            Weight.ERROR,
+            "A selector has an invalid operator, key, value or pattern.",
+            """
+            selector:
+              matchExpressions:
+                - {key: os.type, operator: Between, values: [a]}
+            """,
+            "Operators are In, NotIn, Exists, DoesNotExist and Glob. Exists and DoesNotExist take no"
+                    + " values, the others at least one. An inventory's match needs at least one attribute and"
+                    + " cannot use labels."),
+    NOT_REGULAR_FILE(
+            Weight.ERROR,
+            "The repository contains a symbolic link, a submodule, a file in Git LFS or a special file.",
+            "fleets/linux.yaml -> /etc/fleets/linux.yaml",
+            "Put the file itself into the repository. Links are not followed, so that a repository"
+                    + " cannot expose files on the server."),
+    FILE_TOO_LARGE(
+            Weight.ERROR,
+            "A file is larger than 4 MiB.",
+            "blueprints/everything.yaml with 5,000,000 bytes",
+            "Split the objects over several files."),
+    TOO_MANY_FILES(
+            Weight.ERROR,
+            "The repository has too many files.",
+            "2,001 YAML files, or 100,000 files of any kind",
+            "Put several objects into one file, separated by ---, or point the server at a folder"
+                    + " that holds only these objects."),
+    REPOSITORY_TOO_LARGE(
+            Weight.ERROR,
+            "The YAML files total more than 64 MiB.",
+            "blueprints/ and inventory/ with 70 MiB",
+            "Remove what is not needed, or point the server at a folder that holds only these"
+                    + " objects."),
+    REPOSITORY_TOO_COMPLEX(
+            Weight.ERROR,
+            "The objects have too many values, folders are nested too deeply, or fleets and samples"
+                    + " produce too many renderings.",
+            "400 sample agents, each matched by 300 fleets",
+            "Keep one sample for each kind of agent; duplicates add nothing."),
+    TIME_BUDGET_EXCEEDED(
+            Weight.ERROR,
+            "Validation timed out.",
+            "[[ range ]] over long lists in a blueprint that many samples use",
+            "Make templates simpler, or keep fewer samples."),
+    SYNC_FAILED(
+            Weight.ERROR,
+            "The server hit an internal error while processing a revision.",
+            "validating this revision failed with StackOverflowError",
+            "This is a bug: please report it with the error from the leader's log. In the meantime,"
+                    + " revert the change."),
+    CONFIRMATION_NEEDED(
+            Weight.ERROR,
+            "The revision deletes all fleets, leaves more than half of the agents without a fleet, or"
+                    + " moves more than 50 agents to fleets with joining: immediate."
+                    + " Where policies require second-person approval,"
+                    + " moving any agent or removing that requirement also counts.",
+            "fleets/linux.yaml is empty",
+            "If it is an accident, such as an emptied file, correct it in the repository. If it is"
+                    + " intended, an administrator confirms the revision on the GitOps page or with POST"
+                    + " /gitops/actions/confirm. myrctl does not know the agents, so it never reports this."),
+    BLUEPRINT_NOT_FOUND(
+            Weight.ERROR,
+            "A fleet or a blueprint references a blueprint that does not exist.",
+            """
+            kind: Fleet
+            spec:
+              blueprint: linux-hosts   # it is called linux-host
+            """,
+            "Correct the name, or add the blueprint in the same change."),
+    POLICY_NOT_FOUND(
+            Weight.ERROR,
+            "A fleet references a rollout policy that does not exist.",
+            """
+            kind: Fleet
+            spec:
+              rollout: {configPolicy: carefull}
+            """,
+            "Correct the name, or add the RolloutPolicy. The policy named default always exists."),
+    EXECUTOR_NOT_FOUND(
+            Weight.ERROR,
+            "A fleet's executor reference is missing or points to an executor that does not exist.",
+            """
+            kind: Fleet
+            spec:
+              update: {executor: webhook}   # executorRef is missing
+            """,
+            "Set update.executorRef to the name of an Executor in this repository."),
+    EXTENDS_CYCLE(
+            Weight.ERROR,
+            "A blueprint extends itself, directly or through others.",
+            """
+            kind: Blueprint
+            metadata: {name: base}
+            spec: {extends: linux-host}     # which extends base
+            """,
+            "Remove extends from the root blueprint. The message shows the cycle."),
+    PARAMETER_TYPE_CONFLICT(
+            Weight.ERROR,
+            "A blueprint redeclares an inherited parameter with a different type.",
+            """
+            parameters:
+              - {name: batchSize, type: string}   # the parent says int
+            """,
+            "Keep the parent's type, or use a different name."),
+    MISSING_PARAMETER(
+            Weight.ERROR,
+            "A required parameter has no value for an agent.",
+            """
+            parameters:
+              - {name: siteId, type: string, required: true, fromAttribute: site.id}
+            """,
+            "Set it in the fleet or the inventory, give it a default, or add the attribute to the sample agent."),
+    UNKNOWN_PARAMETER(
+            Weight.BOTH,
+            "A value is set for a parameter that the blueprint does not declare.",
+            """
+            kind: Fleet
+            spec:
+              parameters: {gatewayEndpont: gateway.example.com:4317}
+            """,
+            "Correct the name or declare the parameter. From the inventory it is only a warning,"
+                    + " because one entry may serve fleets with different blueprints."),
+    INVALID_PARAMETER(
+            Weight.ERROR,
+            "A parameter declaration is invalid.",
+            """
+            parameters:
+              - {name: port, type: int, default: eighty}
+            """,
+            "Names must be unique, start with a letter and contain only letters, digits and _. The"
+                    + " default and enum values must have the declared type. Only strings can have a pattern, and"
+                    + " only numbers can have bounds."),
+    INVALID_PARAMETER_VALUE(
+            Weight.ERROR,
+            "A parameter value has the wrong type or is not allowed.",
+            """
+            kind: Fleet
+            spec:
+              parameters: {memoryLimitPercent: 95}     # the blueprint says max: 90
+            """,
+            "Use a value of the declared type that satisfies enum, pattern, min and max. Values in YAML"
+                    + " need the right type: \"5\" in quotes is not an int."),
+    WHEN_NOT_BOOL(
+            Weight.ERROR,
+            "A fragment's condition is not a single expression that returns true or false.",
+            """
+            fragments:
+              - name: logs
+                when: "[[ .params.logPaths ]]"    # gives a list
+            """,
+            "Compare: [[ gt (len .params.logPaths) 0 ]]."),
+    INVALID_CONFIG_KEY(
+            Weight.ERROR,
+            "A configuration key contains ::, which the collector treats as a separator.",
+            """
+            config:
+              receivers::otlp: {}
+            """,
+            "Nest the keys: put otlp under receivers."),
+    TEMPLATE_SYNTAX(
+            Weight.BOTH,
+            "A template has a syntax error or uses an unsupported feature.",
+            """
+            endpoint: "[[ .params.endpoint "
+            """,
+            "Close every [[ with ]], and use only documented functions. A fragment's condition must be"
+                    + " exactly one expression. For literal brackets, write [[ \"[[\" ]]. As a warning: a template"
+                    + " uses braces, which are not delimiters here."),
+    TEMPLATE_ERROR(
+            Weight.ERROR,
+            "A template expression cannot be evaluated.",
+            """
+            endpoint: "https://[[ .params.hosts ]]/"    # hosts is a list
+            """,
+            "The message shows the expression. Lists and maps are not converted to text automatically"
+                    + " (use join, toJson or str), attributes that may be missing need attrOr, and parameters must"
+                    + " be declared."),
+    UNQUOTED_TEMPLATE(
+            Weight.ERROR,
+            "An unquoted value starts with [[, so YAML parses it as a nested list.",
+            """
+            limit_percentage: [[ .params.memoryLimitPercent ]]
+            """,
+            "Put the value in quotes: \"[[ .params.memoryLimitPercent ]]\". It keeps its type."),
+    WAVE_INVALID(
+            Weight.ERROR,
+            "A wave in a rollout policy is invalid.",
+            """
+            waves:
+              - {name: canary, percent: 50}
+              - {name: half, percent: 50}     # not above the wave before
+            """,
+            "Give each wave its own name and one of selector, percent and count. Percents and counts are"
+                    + " cumulative, so they must increase."),
+    CHECK_INVALID(
+            Weight.ERROR,
+            "A wave check is invalid.",
+            """
+            checks:
+              - name: refused
+                prometheus: {url: "https://prometheus.example.com", query: "sum(rate(refused[5m]))"}
+                passWhen: "refused is low"
+            """,
+            "Give each check in a wave its own name and one of prometheus and pipeline. A prometheus"
+                    + " check needs passWhen, such as \"value <= 0.1\"; [[ hosts ]] and [[ others ]] must be in"
+                    + " double quotes in its query. Reference secrets by name; never put them in Git."),
+    WINDOW_INVALID(
+            Weight.ERROR,
+            "A maintenance window or a freeze has an invalid day, time or zone.",
+            """
+            maintenanceWindows:
+              - {days: [Funday], start: "22:00", end: "04:00"}
+            """,
+            "Days are Mon to Sun, times are HH:MM in quotes, the zone is agent or an IANA time zone such"
+                    + " as Europe/Berlin. A one-time freeze has from and to as YYYY-MM-DDTHH:MM."),
+    POLICY_INVALID(
+            Weight.ERROR,
+            "A rollout policy has an invalid value.",
+            """
+            kind: RolloutPolicy
+            spec: {defaultTimezone: CEST}
+            """,
+            "Numbers and durations must not be negative, onFailure is pause or rollback, and zones are"
+                    + " IANA time zones, such as Europe/Berlin or UTC."),
+    EXECUTOR_INVALID(
+            Weight.BOTH,
+            "An executor is invalid, or is not the type that the fleet expects.",
+            """
+            kind: Executor
+            spec:
+              type: webhook
+              webhook: {url: "https://user:pass@ci.example.com"}
+            """,
+            "In the block for its type, set a URL without credentials, and name the environment variable"
+                    + " or file on the server that holds the secret. As a warning: the fleet references an"
+                    + " Executor that it does not use."),
+    SELECTION_INVALID(
+            Weight.BOTH,
+            "The settings for choosing a version in the UI are invalid.",
+            """
+            update:
+              executor: updater
+              selection: {enabled: true}    # which versions?
+            """,
+            "Set exactly one of versionRange and versions, set an executor, and keep collector.version"
+                    + " within the allowed versions. As a warning: versions are given, but enabled is false."),
+    FLEET_AMBIGUOUS(
+            Weight.WARNING,
+            "Several fleets of equal priority match a sample agent, so it joins none of them.",
+            """
+            kind: Fleet
+            metadata: {name: all-linux}
+            spec:
+              priority: 0                    # as has linux-hosts
+              selector: {matchAttributes: {os.type: linux}}
+            """,
+            "Give the fleets different priorities, or make their selectors mutually exclusive. myrctl"
+                    + " match shows which fleets match an agent."),
+    SAMPLE_UNASSIGNED(
+            Weight.WARNING,
+            "No fleet matches a sample agent.",
+            """
+            kind: SampleAgent
+            spec:
+              attributes: {os.type: darwin}
+            """,
+            "Widen a selector, or delete the sample. myrctl match shows which condition fails."),
+    BRIDGE_SELECTED(
+            Weight.WARNING,
+            "A fleet also matches the OpAMP Bridge of the OpenTelemetry Operator.",
+            """
+            kind: Fleet
+            spec:
+              selector: {}
+            """,
+            "Select on an attribute that a Bridge does not report, such as os.type. A fleet that is"
+                    + " meant for Bridges in standalone mode sets bridge.manage: true."),
+    CONFIG_INVALID_TOPLEVEL(
+            Weight.ERROR,
+            "The rendered configuration has an unknown or malformed section.",
+            """
+            config:
+              reciever:
+                otlp: {}
+            """,
+            "Valid sections are receivers, processors, exporters, connectors, extensions and service."),
+    INVALID_COMPONENT_ID(
+            Weight.ERROR,
+            "A component id does not have the form type or type/name, or is used twice.",
+            """
+            exporters:
+              "otlp_http/": {}
+            """,
+            "Write type or type/name. A connector must not have the id of an exporter or a"
+                    + " receiver."),
+    INVALID_PIPELINE(
+            Weight.ERROR,
+            "A pipeline is missing, has an invalid name, or is incomplete.",
+            """
+            service:
+              pipelines:
+                log: {receivers: [otlp], exporters: [debug]}
+            """,
+            "Pipelines are traces, metrics, logs or profiles, with an optional /name. Each has at least"
+                    + " one receiver and one exporter; a connector ends one and starts another. As a remark: a"
+                    + " profiles pipeline needs a feature gate."),
+    UNDEFINED_COMPONENT(
+            Weight.ERROR,
+            "A pipeline or service.extensions names a component that the configuration does not"
+                    + " define.",
+            """
+            receivers: {otlp: {}}
+            service:
+              pipelines:
+                logs: {receivers: [otlp/local], exporters: [debug]}
+            """,
+            "Define the component in its section, or correct the id. remove may have deleted it."),
+    UNKNOWN_COMPONENT(
+            Weight.BOTH,
+            "The agent's collector does not include a component type.",
+            """
+            receivers:
+              journald: {}                   # not in this distribution
+            """,
+            "Use another distribution or another component. The list of components comes from the"
+                    + " sample agent, from myrctl validate --components, or from the agent itself."
+                    + " As a warning: the collector lists the component only under its old name."),
+    DEPRECATED_COMPONENT(
+            Weight.WARNING,
+            "A component uses a deprecated name.",
+            """
+            exporters:
+              otlphttp: {}                   # now otlp_http
+            """,
+            "Use the new name as soon as all collectors in the fleet support it."),
+    UNUSED_COMPONENT(
+            Weight.WARNING,
+            "The configuration defines a component that nothing uses.",
+            """
+            exporters:
+              debug: {}                      # in no pipeline
+            """,
+            "Add it to a pipeline or to service.extensions, or remove it: exporters::debug under"
+                    + " remove."),
+    ENV_SYNTAX(
+            Weight.WARNING,
+            "An environment variable reference looks mistyped.",
+            """
+            endpoint: ${env:GATEWAY            # the brace is not closed
+            """,
+            "Write ${env:NAME}, ${env:NAME:-default} or ${file:/path}; $$ is a literal $."),
+    CONFIG_TOO_LARGE(
+            Weight.ERROR,
+            "A rendered configuration is larger than 1 MiB.",
+            "a parameter with a list of 20,000 targets",
+            "Shorten lists, or split the fleet so that each agent gets only its part."),
+    UNKNOWN_COMPONENT_FIELD(
+            Weight.WARNING,
+            "A component has no such setting in this collector version.",
+            """
+            processors:
+              memory_limiter:
+                check_intervall: 1s            # meant: check_interval
+            """,
+            "Correct the name, or move the setting to where the message says it belongs. Collectors"
+                    + " reject unknown settings."),
+    MISSING_COMPONENT_FIELD(
+            Weight.WARNING,
+            "A component is missing a required setting.",
+            """
+            processors:
+              memory_limiter:                  # which limit?
+                check_interval: 1s
+            """,
+            "Add the setting named in the message. Otherwise the collector rejects the whole configuration."),
+    COMPONENT_FIELD_TYPE(
+            Weight.WARNING,
+            "A component setting has the wrong type.",
+            """
+            processors:
+              batch:
+                timeout: quickly               # no duration
+            """,
+            "Use the type named in the message, such as 5s for a duration."),
+    UNSUPPORTED_SIGNAL(
+            Weight.BOTH,
+            "A component is used in a pipeline for a signal that it does not support.",
+            """
+            service:
+              pipelines:
+                metrics:
+                  receivers: [file_log]        # gives logs only
+            """,
+            "Move the component to a pipeline for one of the signals listed in the message."),
+    UNCHECKED_SETTINGS(
+            Weight.INFO,
+            "These components' settings were not checked: there is no schema for this collector version,"
+                    + " or the version is unknown.",
+            """
+            kind: SampleAgent
+            spec:
+              collectorVersion: 0.120.0        # no description is that old
+            """,
+            "Nothing is wrong. If collectorVersion is missing, set it to the version that the agent"
+                    + " runs; otherwise review these settings by hand.");
+
+    private final Weight weight;
+    private final String meaning;
+    private final String example;
+    private final String fix;
+
+    IssueCode(Weight weight, String meaning, String example, String fix) {
+        this.weight = weight;
+        this.meaning = meaning;
+        this.example = example.strip();
+        this.fix = fix;
+    }
+
+    /** Which severities issues of a code have. */
+    public enum Weight {
+        ERROR("error"),
+        WARNING("warning"),
+        BOTH("error or warning"),
+        INFO("info");
+
+        private final String text;
+
+        Weight(String text) {
+            this.text = text;
+        }
+
+        public String text() {
+            return text;
+        }
+    }
+
+    /** Spelling in answers, reports and the database. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public Weight weight() {
+        return weight;
+    }
+
+    /** One sentence. */
+    public String meaning() {
+        return meaning;
+    }
+
+    /** A piece of YAML, or one line about what is there. */
+    public String example() {
+        return example;
+    }
+
+    /** What to do; one or more sentences. */
+    public String fix() {
+        return fix;
+    }
+
+    public static Optional<IssueCode> of(String code) {
+        return Arrays.stream(values()).filter(each -> each.text().equals(code)).findFirst();
+    }
+
+    /** All codes by their text. */
+    public static List<String> codes() {
+        return Arrays.stream(values()).map(IssueCode::text).sorted().toList();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.myriarch.platform.retention;
+
+import java.util.Locale;
+
+/** The kinds of data that are deleted after a retention period, in the order of deletion. */
+public enum RetainedData {
+    AGENT_EVENTS,
+    AUDIT_EVENTS,
+    FINISHED_ROLLOUTS,
+    GITOPS_SYNCS,
+    /** With their events and offers. */
+    OFFLINE_AGENTS,
+    /** Nothing refers to them; after what may refer to them. */
+    RENDERED_CONFIGS,
+    EFFECTIVE_CONFIGS,
+    COMPONENT_SETS,
+    /** Values of the key-value store whose time is over, such as markers of single use. */
+    EXPIRED_KEYS;
+
+    /** Label of metrics: lower case. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.myriarch.platform.system;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * This replica's copy of the read-only switch, cheap enough to ask before each message. It is
+ * reloaded on every event about the switch, and each second because events may be lost.
+ * Thread-safe.
+ */
+public final class ReadOnlySwitch {
+    private final ReadOnlyStore store;
+    private final AtomicLong reads = new AtomicLong();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final List<Runnable> releases = new CopyOnWriteArrayList<>();
+    private long latest;
+    private volatile ReadOnly current;
+
+    /** Reads the state at once: a replica that starts must not change an agent before it knows. */
+    public ReadOnlySwitch(ReadOnlyStore store) {
+        this.store = store;
+        this.current = store.read();
+    }
+
+    /** As it was read last. */
+    public ReadOnly current() {
+        return current;
+    }
+
+    public boolean isOn() {
+        return current.enabled();
+    }
+
+    /** Runs {@code effect} whenever changes are allowed again, on the thread that finds out. */
+    public void onRelease(Runnable effect) {
+        releases.add(effect);
+    }
+
+    /** Reads the state again and returns it. */
+    public ReadOnly refresh() {
+        long number = reads.incrementAndGet();
+        ReadOnly read = store.read();
+        if (accept(number, read)) {
+            releases.forEach(Runnable::run);
+        }
+        return read;
+    }
+
+    /** Whether changes are allowed again. A read that began earlier may know less. */
+    private boolean accept(long number, ReadOnly read) {
+        lock.lock();
+        try {
+            if (number < latest) {
+                return false;
+            }
+            latest = number;
+            boolean released = current.enabled() && !read.enabled();
+            current = read;
+            return released;
+        } finally {
+            lock.unlock();
+        }
+    }
+}

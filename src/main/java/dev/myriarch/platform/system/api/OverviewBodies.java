@@ -1,0 +1,108 @@
+package dev.myriarch.platform.system.api;
+
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.domain.Principal;
+import dev.myriarch.platform.gen.AgentCountsDto;
+import dev.myriarch.platform.gen.AgentFacetsDto;
+import dev.myriarch.platform.gen.FacetCountDto;
+import dev.myriarch.platform.gen.GitOpsBriefDto;
+import dev.myriarch.platform.gen.GitOpsCommitDto;
+import dev.myriarch.platform.gen.GitOpsSyncStatusDto;
+import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.OutdatedSummaryDto;
+import dev.myriarch.platform.gen.OverviewStatsDto;
+import dev.myriarch.platform.gen.SystemInfoDto;
+import dev.myriarch.platform.gen.VersionCountDto;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts together what the overview shows. */
+final class OverviewBodies {
+    private static final double PERCENT = 100;
+
+    private OverviewBodies() {}
+
+    static OverviewStatsDto stats(
+            SystemHandlers.Overview overview, Principal caller, SystemInfoDto server, Instant now) {
+        FleetScope scope = caller.fleets();
+        AgentFacetsDto all = overview.agents().apply(scope);
+        AgentFacetsDto collectors = overview.collectors().apply(scope);
+        Optional<SemanticVersion> newest = overview.newest().get();
+        GitOpsSyncStatusDto gitops = overview.gitops().apply(scope);
+        List<VersionCountDto> versions =
+                collectors.versions().stream().map(each -> version(each, newest)).toList();
+        return new OverviewStatsDto(
+                now,
+                counts(all),
+                versions,
+                outdated(versions, collectors.total(), newest),
+                all.configSync(),
+                overview.fleets().apply(scope),
+                count(collectors.fleets(), ""),
+                overview.rollouts().get().stream()
+                        .filter(rollout -> scope.sees(rollout.fleetName()))
+                        .toList(),
+                gitops(gitops),
+                collectors,
+                overview.troubles().apply(scope),
+                gitops,
+                server,
+                newest.flatMap(overview.release()),
+                managesTokens(caller) ? overview.expiringTokens().get() : List.of(),
+                scope.seesAll() ? Optional.of(overview.failingChannels().get()) : Optional.empty());
+    }
+
+    private static boolean managesTokens(Principal caller) {
+        return caller.fleets().seesAll()
+                && caller.role().permits(Operation.LIST_API_TOKENS.permission())
+                && caller.role().permits(Operation.LIST_ENROLLMENT_TOKENS.permission());
+    }
+
+    private static AgentCountsDto counts(AgentFacetsDto all) {
+        return new AgentCountsDto(
+                all.total(),
+                count(all.kinds(), "collector"),
+                count(all.kinds(), "updater"),
+                count(all.status(), "online"),
+                count(all.status(), "offline"),
+                count(all.health(), "healthy"),
+                count(all.health(), "unhealthy"),
+                count(all.health(), "unknown"));
+    }
+
+    private static long count(List<FacetCountDto> counts, String value) {
+        return counts.stream()
+                .filter(each -> each.value().equals(value))
+                .mapToLong(FacetCountDto::count)
+                .sum();
+    }
+
+    private static VersionCountDto version(FacetCountDto count, Optional<SemanticVersion> newest) {
+        return new VersionCountDto(
+                count.value(),
+                count.count(),
+                newest.filter(release -> release.outdates(count.value())).isPresent());
+    }
+
+    private static OutdatedSummaryDto outdated(
+            List<VersionCountDto> versions, long collectors, Optional<SemanticVersion> newest) {
+        long outdated =
+                versions.stream()
+                        .filter(VersionCountDto::outdated)
+                        .mapToLong(VersionCountDto::count)
+                        .sum();
+        return new OutdatedSummaryDto(
+                newest.map(SemanticVersion::toString),
+                outdated,
+                collectors == 0 ? 0 : outdated * PERCENT / collectors);
+    }
+
+    private static GitOpsBriefDto gitops(GitOpsSyncStatusDto status) {
+        return new GitOpsBriefDto(
+                status.state(),
+                status.appliedCommit().map(GitOpsCommitDto::sha),
+                status.issues().size());
+    }
+}

@@ -1,5 +1,0 @@
-/** Queries Prometheus for the checks of waves. */
-@NullMarked
-package dev.myriarch.rollout.io;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package dev.myriarch.system;
-
-/**
- * What the database runs.
- *
- * @param server version of PostgreSQL
- * @param schema number of the last migration
- */
-public record DatabaseVersion(String server, long schema) {}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.agent.pg;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.alias.api;
-
-import org.jspecify.annotations.NullMarked;

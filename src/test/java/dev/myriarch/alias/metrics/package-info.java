@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.alias.metrics;
-
-import org.jspecify.annotations.NullMarked;

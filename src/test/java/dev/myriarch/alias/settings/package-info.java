@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.alias.settings;
-
-import org.jspecify.annotations.NullMarked;

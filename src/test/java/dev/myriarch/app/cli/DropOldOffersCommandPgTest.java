@@ -1,0 +1,63 @@
+package dev.myriarch.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.myriarch.delivery.opamp.StoredPackages;
+import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.distribution.artifact.pg.PackageOfferStorePg;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.system.ReadOnly;
+import dev.myriarch.platform.system.pg.ReadOnlyStorePg;
+import dev.myriarch.testing.DirectBus;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class DropOldOffersCommandPgTest {
+    @Test
+    void anUpdaterLosesItsOfferButOnlyWhileChangesAreStopped() {
+        try (FleetInDatabase fleet = new FleetInDatabase("{healthWait: 1s}")) {
+            fleet.activate("r1", "extensions: {}\n");
+            fleet.connect(1, Map.of());
+            fleet.database().update("UPDATE agents SET kind = 'updater'", _ -> {});
+            AgentId updater = FleetInDatabase.id(1);
+            new StoredPackages(fleet.database(), new DirectBus())
+                    .offer(updater, "0.150.0", FleetInDatabase.NOW);
+            PackageOfferStorePg offers = new PackageOfferStorePg(fleet.database());
+            assertThatThrownBy(() -> DropOldOffersCommand.drop(fleet.database()))
+                    .hasMessageContaining("stop-changes");
+            assertThat(offers.find(updater)).isPresent();
+            new ReadOnlyStorePg(fleet.database(), fleet.clock())
+                    .write(new ReadOnly(true, FleetInDatabase.NOW, "system", "restore"));
+
+            assertThat(DropOldOffersCommand.drop(fleet.database())).endsWith("1 of packages");
+            assertThat(offers.find(updater)).isEmpty();
+        }
+    }
+
+    @Test
+    void onlyAnAgentThatAlreadyRunsWhatGitSaysSkipsItsWave() {
+        try (FleetInDatabase fleet = new FleetInDatabase("{healthWait: 1s}")) {
+            fleet.activate("r1", "extensions: {}\n");
+            for (int agent : List.of(1, 2)) {
+                fleet.connect(agent, Map.of());
+                fleet.applied(agent);
+            }
+            fleet.activate("r2", "extensions: {pprof: {}}\n");
+            // It got r2 from a rollout that the backup does not know.
+            fleet.database()
+                    .update(
+                            "UPDATE agents SET remote_config_hash = assigned_config_hash WHERE id = ?",
+                            parameters -> parameters.uuid(FleetInDatabase.id(1).uuid()));
+            assertThatThrownBy(() -> DropOldOffersCommand.drop(fleet.database()))
+                    .hasMessageContaining("stop-changes");
+            new ReadOnlyStorePg(fleet.database(), fleet.clock())
+                    .write(new ReadOnly(true, FleetInDatabase.NOW, "system", "restore"));
+
+            assertThat(DropOldOffersCommand.drop(fleet.database())).contains("1 of configurations");
+            assertThat(fleet.assignment(1).desired()).isEqualTo(fleet.assignment(1).assigned());
+            assertThat(fleet.assignment(2).desired()).isNotEqualTo(fleet.assignment(2).assigned());
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package dev.myriarch.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.platform.auth.PasswordHash;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerConfigCommandTest {
+    @TempDir private Path folder;
+
+    private Path config = Path.of("");
+
+    @BeforeEach
+    void writeConfig() throws IOException {
+        config =
+                Files.writeString(
+                        folder.resolve("myriarchd.yaml"),
+                        """
+                        server:
+                          publicUrl: https://myriarch.example/
+                          tls: {terminatedUpstream: true}
+                        database: {dsn: "postgres://u:hunter2@h/d"}
+                        gitops: {repoUrl: "dir:/srv/fleet"}
+                        auth:
+                          bootstrapAdmin:
+                            enabled: true
+                            passwordHashFile: %1$s/hash
+                            apiTokenFile: %1$s/token
+                        """
+                                .formatted(folder));
+    }
+
+    private CommandRun validate(String... more) {
+        String[] all = new String[more.length + 4];
+        all[0] = "config";
+        all[1] = "validate";
+        all[2] = "--config";
+        all[3] = config.toString();
+        System.arraycopy(more, 0, all, 4, more.length);
+        return CommandRun.of(all);
+    }
+
+    @Test
+    void aKeyOfDownloadTokensThatIsTooShortIsRefused() throws IOException {
+        Files.writeString(
+                folder.resolve("hash"),
+                PasswordHash.create(new Secret("correct horse"), new Random(1)).text());
+        Files.writeString(folder.resolve("token"), "myra_" + "a".repeat(32));
+        Files.writeString(folder.resolve("key"), "hunter2hunter2hunter2hunter2hun");
+        Files.writeString(
+                config,
+                "  downloadTokenSecretFile: %s\n".formatted(folder.resolve("key")),
+                StandardOpenOption.APPEND);
+        assertThat(validate("--skip-files").code()).isZero();
+        assertThat(validate().err())
+                .contains("auth.downloadTokenSecretFile: the content of")
+                .contains("has 31 bytes and needs at least 32")
+                .doesNotContain("hunter2");
+        Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef\n");
+        assertThat(validate().code()).as(validate().err()).isZero();
+    }
+
+    @Test
+    void deprecatedFlagAndSettingWorkWithOneWarningEach() throws IOException {
+        Files.writeString(config, "opamp: {maxMessageBytes: 2097152}\n", StandardOpenOption.APPEND);
+
+        CommandRun run = validate("--files");
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("auth.bootstrapAdmin.passwordHashFile");
+        assertThat(String.join("\n", run.out()))
+                .containsOnlyOnce("--files is deprecated")
+                .containsOnlyOnce("opamp.maxMessageBytes: is deprecated; use opamp.maxMessageSize");
+        assertThat(validate("--files", "--skip-files").code()).isEqualTo(2);
+    }
+
+    @Test
+    void apiTokenInTheFileForOneSignInIsAWarning() throws IOException {
+        String warning = "WARNING: auth.bootstrapAdmin.tokenFile: the file has an API token";
+        String token = "myra_" + "a".repeat(32);
+        Files.writeString(folder.resolve("token"), token + "\n");
+        assertThat(validate().out()).noneMatch(line -> line.contains("has an API token"));
+
+        Files.writeString(config, Files.readString(config).replace("apiTokenFile", "tokenFile"));
+        assertThat(String.join("\n", validate().out()))
+                .containsOnlyOnce(warning)
+                .contains("use auth.bootstrapAdmin.apiTokenFile")
+                .doesNotContain(token);
+        assertThat(validate("--skip-files").out()).noneMatch(line -> line.startsWith(warning));
+
+        Files.writeString(folder.resolve("token"), "a".repeat(64));
+        assertThat(validate().out()).noneMatch(line -> line.startsWith(warning));
+
+        Files.delete(folder.resolve("token"));
+        assertThat(validate().err()).containsOnlyOnce("auth.bootstrapAdmin.tokenFile: the file");
+    }
+
+    @Test
+    void filesAreReadUnlessTheyAreSkipped() throws IOException {
+        assertThat(validate("--skip-files").code()).isZero();
+        assertThat(validate("--skip-files").out()).endsWith("OK: " + config + " is valid");
+
+        CommandRun missing = validate();
+        assertThat(missing.code()).isEqualTo(1);
+        assertThat(missing.err().lines())
+                .hasSize(2)
+                .anyMatch(line ->
+                        line.startsWith("ERROR: auth.bootstrapAdmin.passwordHashFile: the file"))
+                .anyMatch(line ->
+                        line.startsWith("ERROR: auth.bootstrapAdmin.apiTokenFile: the file"));
+
+        Files.writeString(folder.resolve("hash"), "a plain password");
+        Files.writeString(folder.resolve("token"), "myre_" + "a".repeat(32));
+        assertThat(validate().err())
+                .contains("hash-password")
+                .contains("not an API token")
+                .doesNotContain("a plain password");
+
+        Files.writeString(
+                folder.resolve("hash"),
+                PasswordHash.create(new Secret("correct horse"), new Random(1)).text());
+        Files.writeString(folder.resolve("token"), "myra_" + "a".repeat(32) + "\n");
+        assertThat(validate().code()).as(validate().err()).isZero();
+    }
+
+    @Test
+    void settingThatWeakensAControlIsAWarning() throws IOException {
+        Files.writeString(folder.resolve("hash"), "x");
+        Files.setPosixFilePermissions(
+                folder.resolve("hash"), PosixFilePermissions.fromString("rw-r--r--"));
+        assertThat(warned(validate())).contains("auth.bootstrapAdmin.passwordHashFile");
+        Files.setPosixFilePermissions(
+                folder.resolve("hash"), PosixFilePermissions.fromString("rw-------"));
+        assertThat(warned(validate())).doesNotContain("auth.bootstrapAdmin.passwordHashFile");
+        assertThat(warned(validate("--skip-files")))
+                .containsExactly("server.trustedProxies", "database.dsn", "database.dsn");
+        Files.writeString(
+                config,
+                """
+                server:
+                  publicUrl: https://myriarch.example/
+                  tls: {terminatedUpstream: true}
+                  trustedProxies: [10.0.0.0/8]
+                  metricsListenAddr: ""
+                database: {dsnFile: /run/secrets/dsn}
+                gitops: {repoUrl: "dir:/srv/fleet"}
+                auth:
+                  apiTokenMaxTtl: 0s
+                  bootstrapAdmin: {enabled: true, apiTokenFile: /run/secrets/token}
+                opamp:
+                  enableCompression: true
+                  allowUnboundedCompression: true
+                  autoRebindOnTokenRotation: true
+                artifacts:
+                  agentBaseUrls: ["http://internal"]
+                  allowInsecureAgentBaseUrls: true
+                  downloadTokenTtl: 0s
+                """);
+        assertThat(warned(validate("--skip-files")))
+                .containsExactly(
+                        "server.metricsListenAddr",
+                        "auth.apiTokenMaxTtl",
+                        "opamp.enableCompression",
+                        "opamp.autoRebindOnTokenRotation",
+                        "artifacts.agentBaseUrls",
+                        "artifacts.downloadTokenTtl");
+    }
+
+    private static List<String> warned(CommandRun run) {
+        return run.out().stream()
+                .filter(line -> line.startsWith("WARNING: "))
+                .map(line -> line.split(": ", 3)[1])
+                .toList();
+    }
+
+    @Test
+    void settingWithoutEffectIsRefused() throws IOException {
+        Files.writeString(config, Files.readString(config) + "rollouts: {autoStart: false}\n");
+        CommandRun run = validate("--skip-files");
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err())
+                .startsWith("ERROR: rollouts.autoStart: has no effect in this version");
+    }
+
+    @Test
+    void everyProblemIsListed() throws IOException {
+        Files.writeString(config, "server: {publicUrl: \"http://x\"}\nnope: 1\n");
+        CommandRun run = validate();
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err().lines()).hasSizeGreaterThan(4);
+        assertThat(run.err()).contains("ERROR: nope: unknown key");
+    }
+
+    @Test
+    void printedSettingsAreWhatCountsWithoutSecrets() {
+        CommandRun run = CommandRun.of("config", "print", "--config", config.toString());
+        assertThat(run.code()).as(run.err()).isZero();
+        String text = String.join("\n", run.out());
+        assertThat(text)
+                .doesNotContain("hunter2")
+                .contains("dsn: '***'")
+                .contains("publicUrl: https://myriarch.example/")
+                .contains("terminatedUpstream: true")
+                .contains("leaderLockKey: 7012024")
+                .contains("statementTimeout: 15s");
+    }
+
+    @Test
+    void wrongSettingsAreNotPrinted() throws IOException {
+        Files.writeString(config, "nope: 1\n");
+        CommandRun run = CommandRun.of("config", "print", "--config", config.toString());
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).startsWith("myriarchd: the settings in ");
+    }
+}

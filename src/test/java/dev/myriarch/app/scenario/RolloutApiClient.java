@@ -1,0 +1,95 @@
+package dev.myriarch.app.scenario;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.Await;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads rollouts and acts on them through the API, as an operator does. */
+record RolloutApiClient(ApiClient api) {
+    private static final Duration SOON = Duration.ofMinutes(2);
+
+    /** The newest rollout of a fleet, whole. */
+    Optional<Value> latest(String fleet) {
+        Value page = api.get("/rollouts?limit=1&fleet=" + fleet);
+        return Optional.of(ApiClient.text(page, "items.0.id"))
+                .filter(id -> !id.isEmpty())
+                .map(id -> api.get("/rollouts/" + id));
+    }
+
+    /** How many rollouts a fleet has had. */
+    int count(String fleet) {
+        return items(api.get("/rollouts?fleet=" + fleet)).size();
+    }
+
+    /** The newest rollout of a fleet, as soon as it has this status. */
+    Value await(String fleet, String status) {
+        try {
+            return Await.present(
+                    "the rollout of %s is %s".formatted(fleet, status),
+                    SOON,
+                    () ->
+                            latest(fleet)
+                                    .filter(each -> ApiClient.text(each, "status").equals(status)));
+        } catch (AssertionError e) {
+            Object found = latest(fleet).map(each -> List.of(each, targetList(each)));
+            throw new AssertionError(e.getMessage() + "; there is " + found, e);
+        }
+    }
+
+    /** The same as soon as one of its targets has this status. */
+    Value awaitTarget(String fleet, String status) {
+        return Await.present(
+                "a host of %s is %s".formatted(fleet, status),
+                SOON,
+                () -> latest(fleet).filter(each -> targets(each).containsValue(status)));
+    }
+
+    /** How many targets have a status, such as {@code failed}. */
+    static int count(Value rollout, String status) {
+        return ApiClient.at(rollout, "counts." + status).orElseThrow()
+                        instanceof Value.Int(BigInteger count)
+                ? count.intValueExact()
+                : -1;
+    }
+
+    /** The status of the target of each host. */
+    Map<String, String> targets(Value rollout) {
+        Map<String, String> statuses = new TreeMap<>();
+        for (Value target : targetList(rollout)) {
+            statuses.put(ApiClient.text(target, "hostname"), ApiClient.text(target, "status"));
+        }
+        return statuses;
+    }
+
+    /** The targets, those of the first wave first. */
+    List<Value> targetList(Value rollout) {
+        return items(api.get("/rollouts/" + id(rollout) + "/targets"));
+    }
+
+    /** The hosts of a wave. */
+    List<String> hosts(Value rollout, int wave) {
+        return items(api.get("/rollouts/" + id(rollout) + "/targets?wave=" + wave)).stream()
+                .map(target -> ApiClient.text(target, "hostname"))
+                .toList();
+    }
+
+    int act(Value rollout, String action, String body) {
+        return api.post("/rollouts/" + id(rollout) + "/actions/" + action, body);
+    }
+
+    static String id(Value rollout) {
+        return ApiClient.text(rollout, "id");
+    }
+
+    private static List<Value> items(Value list) {
+        return ApiClient.at(list, "items").orElseThrow() instanceof Value.Sequence(var items)
+                ? items
+                : List.of();
+    }
+}

@@ -1,0 +1,120 @@
+package dev.myriarch.app.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.NodePackages;
+import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.testing.QuickstartCopy;
+import dev.myriarch.testing.Skip;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A headless Chromium walks through the UI of a running server; web/e2e has the walk. */
+class WebUiScenarioTest {
+    private static final Path WEB = Path.of("web").toAbsolutePath();
+
+    /** One wave for everybody, which a person has to let begin. */
+    private static final String POLICY =
+            """
+            apiVersion: myriarch.dev/v1alpha1
+            kind: RolloutPolicy
+            metadata: {name: default}
+            spec:
+              waves: [{name: all, percent: 100, requireApproval: true}]
+              healthWait: 30m
+            """;
+
+    /** Both match one host, with the same priority. */
+    private static final String TWINS =
+            """
+            apiVersion: myriarch.dev/v1alpha1
+            kind: Fleet
+            metadata: {name: twin-a}
+            spec:
+              selector: {matchAttributes: {host.name: twin-host}}
+              priority: 7
+              blueprint: linux-host
+              parameters: {gatewayEndpoint: "gateway.example.com:4317"}
+            ---
+            apiVersion: myriarch.dev/v1alpha1
+            kind: Fleet
+            metadata: {name: twin-b}
+            spec:
+              selector: {matchAttributes: {host.name: twin-host}}
+              priority: 7
+              blueprint: linux-host
+              parameters: {gatewayEndpoint: "gateway.example.com:4317"}
+            """;
+
+    @TempDir Path folder;
+
+    @Test
+    void everyPageWorksInABrowserAndIsAccessible() throws IOException {
+        String browser = System.getenv("CHROMIUM");
+        boolean built = Files.exists(WEB.resolve("dist/index.html"));
+        Skip.unless(
+                browser != null && built,
+                WebUiScenarioTest.class,
+                "needs CHROMIUM (path of a browser) and a built UI; scripts/check sets up both");
+        NodePackages.install(WebUiScenarioTest.class);
+        QuickstartCopy repository = QuickstartCopy.in(folder.resolve("repository"));
+        try (DevServer server = DevServer.start(repository.folder(), folder.resolve("state"), 0);
+                ProcessUnderTest agent = agent(server, "browser-test-host");
+                ProcessUnderTest _ = agent(server, "twin-host")) {
+            changeConfigurations(repository);
+            try (ProcessUnderTest walk = walk(server, String.valueOf(browser))) {
+                int code = walk.awaitExit(Duration.ofMinutes(10));
+                assertThat(code).as("walk: %s %s", walk.output(), walk.errors()).isZero();
+            }
+            assertThat(agent.process().isAlive()).isTrue();
+        }
+    }
+
+    /** Begins a rollout for the host, which the walk steers. */
+    private static void changeConfigurations(QuickstartCopy repository) {
+        repository.write("fleets/twins.yaml", TWINS);
+        repository.write("policies/default.yaml", POLICY);
+        repository.replace(
+                "fleets/fleets.yaml",
+                "blueprint: linux-host\n  parameters:\n    gatewayEndpoint: gateway.example.com",
+                "blueprint: linux-host\n  parameters:\n    gatewayEndpoint: gateway.example.net");
+    }
+
+    private static ProcessUnderTest agent(DevServer server, String host) {
+        ProcessUnderTest agent =
+                NodePackages.run(
+                        "opamp-client.mjs",
+                        Map.of(
+                                "ENDPOINT",
+                                server.url().resolve("/v1/opamp").toString(),
+                                "TOKEN",
+                                server.enrollmentToken(),
+                                "HOST_NAME",
+                                host));
+        agent.awaitLine("{\"event\":\"config\",", Duration.ofSeconds(30));
+        return agent;
+    }
+
+    private static ProcessUnderTest walk(DevServer server, String browser) {
+        Map<String, String> environment = new HashMap<>();
+        environment.put("BASE_URL", server.url().toString());
+        environment.put("USERNAME", server.username());
+        environment.put("PASSWORD", server.password());
+        environment.put("CHROMIUM", browser);
+        environment.put("ROLLOUT", "linux-hosts");
+        environment.put("TWINS", "twin-a,twin-b");
+        environment.put(
+                "SCREENSHOTS",
+                System.getProperty(
+                        "screenshots", Path.of("target/screenshots").toAbsolutePath().toString()));
+        return ProcessUnderTest.start(List.of("npm", "run", "--silent", "e2e"), WEB, environment);
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.artifact.api;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.artifact.io;
-
-import org.jspecify.annotations.NullMarked;

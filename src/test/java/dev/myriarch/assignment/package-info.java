@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.assignment;
-
-import org.jspecify.annotations.NullMarked;

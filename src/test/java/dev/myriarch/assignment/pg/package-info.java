@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.assignment.pg;
-
-import org.jspecify.annotations.NullMarked;

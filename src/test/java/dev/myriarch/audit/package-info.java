@@ -1,5 +1,0 @@
-/** Tests of the audit log. */
-@NullMarked
-package dev.myriarch.audit;
-
-import org.jspecify.annotations.NullMarked;

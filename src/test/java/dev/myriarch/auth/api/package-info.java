@@ -1,5 +1,0 @@
-/** Authentication of the API. */
-@NullMarked
-package dev.myriarch.auth.api;
-
-import org.jspecify.annotations.NullMarked;

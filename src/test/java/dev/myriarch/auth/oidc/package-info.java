@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.auth.oidc;
-
-import org.jspecify.annotations.NullMarked;

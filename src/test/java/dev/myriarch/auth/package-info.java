@@ -1,5 +1,0 @@
-/** Credentials. */
-@NullMarked
-package dev.myriarch.auth;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Stores of credentials. */
-@NullMarked
-package dev.myriarch.auth.pg;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.base;
-
-import org.jspecify.annotations.NullMarked;

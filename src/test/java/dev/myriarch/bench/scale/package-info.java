@@ -1,0 +1,8 @@
+/**
+ * The benchmark of whole fleets: replicas, simulators and PostgreSQL, measured phase by phase.
+ * Start with {@link Scale}.
+ */
+@NullMarked
+package dev.myriarch.bench.scale;
+
+import org.jspecify.annotations.NullMarked;

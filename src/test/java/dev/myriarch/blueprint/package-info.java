@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.blueprint;
-
-import org.jspecify.annotations.NullMarked;

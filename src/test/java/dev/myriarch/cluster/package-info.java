@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.cluster.pg;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.config;
-
-import org.jspecify.annotations.NullMarked;

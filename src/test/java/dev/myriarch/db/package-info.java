@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.db;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,204 @@
+package dev.myriarch.delivery.executor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.platform.domain.AgentKind;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Rollouts of versions that somebody outside carries out, from the plan to the end. */
+class VersionRolloutPgTest {
+    private static final String MANUAL = "{executor: manual}";
+    private static final String POLICY = "{healthWait: 30s, applyTimeout: 10m}";
+
+    private final VersionLab lab = new VersionLab();
+
+    @AfterEach
+    void close() {
+        lab.close();
+    }
+
+    @Test
+    void aNewTargetInGitReachesEveryCollector() {
+        apply("r1", "0.149.0");
+        lab.report(1, "0.149.0");
+        lab.report(2, "0.149.0");
+        lab.run();
+        assertThat(lab.newest()).as("everybody has the target").isEmpty();
+
+        apply("r2", "0.149.1");
+        lab.run();
+        lab.awaitStates("host-1 in_progress", "host-2 in_progress");
+        assertThat(lab.rollout().change().to()).isEqualTo("0.149.1");
+
+        lab.report(1, "0.149.1");
+        lab.report(2, "0.149.1");
+        lab.awaitStates("host-1 verifying", "host-2 verifying");
+        lab.clock().advance(Duration.ofSeconds(31));
+        lab.await("the end", each -> each.state().status() == RolloutStatus.COMPLETED);
+        lab.run();
+        assertThat(lab.rollouts().live()).isEmpty();
+        assertThat(lab.audit()).containsExactly("rollout.create");
+    }
+
+    @Test
+    void aRollbackAsksForWhatEachCollectorHadBefore() {
+        apply("r1", "0.149.1");
+        lab.report(1, "0.149.0");
+        lab.report(2, "0.148.0");
+        lab.run();
+        lab.awaitStates("host-1 in_progress", "host-2 in_progress");
+        lab.report(1, "0.149.1");
+        lab.report(2, "0.149.1");
+        lab.awaitStates("host-1 verifying", "host-2 verifying");
+
+        lab.act(OperatorAction.ROLLBACK);
+        lab.await(
+                "two on their way back",
+                rollout ->
+                        lab.targetsOf(rollout).stream()
+                                .allMatch(
+                                        each -> each.observations().returningSince().isPresent()));
+        lab.report(1, "0.149.0");
+        lab.report(2, "0.148.0");
+        lab.await("the way back", each -> each.state().status() == RolloutStatus.ROLLED_BACK);
+        assertThat(lab.states()).containsExactly("host-1 rolled_back", "host-2 rolled_back");
+
+        lab.run();
+        assertThat(lab.rollouts().live()).as("nobody is asked again by itself").isEmpty();
+    }
+
+    @Test
+    void anotherTargetTakesThePlaceOfARollout() {
+        apply("r1", "0.149.1");
+        lab.report(1, "0.149.0");
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+        Rollout first = lab.rollout();
+
+        apply("r2", "0.150.0");
+        lab.run();
+
+        assertThat(lab.rollouts().find(first.id()).orElseThrow().state().status())
+                .isEqualTo(RolloutStatus.SUPERSEDED);
+        assertThat(lab.rollout().change().to()).isEqualTo("0.150.0");
+    }
+
+    @Test
+    void aFleetWithoutATargetEndsItsRollout() {
+        apply("r1", "0.149.1");
+        lab.report(1, "0.149.0");
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+
+        apply("r2", "");
+        lab.run();
+
+        assertThat(lab.rollouts().live()).isEmpty();
+        assertThat(lab.newest().orElseThrow().state().reason())
+                .isEqualTo("the fleet no longer manages the collector version");
+    }
+
+    @Test
+    void aVersionThatOnlyBeginsLikeTheTargetIsNotTheTarget() {
+        apply("r1", "1.10.0");
+        lab.report(1, "1.9.0");
+        lab.report(2, "1.1.0");
+        lab.report(3, "v1.10.0");
+        lab.report(4, "1.9");
+        lab.run();
+        lab.awaitStates("host-1 in_progress", "host-2 in_progress", "host-4 in_progress");
+
+        lab.report(1, "1.10.0");
+        lab.report(2, "1.100.0");
+        lab.awaitStates("host-1 verifying", "host-2 in_progress", "host-4 in_progress");
+    }
+
+    @Test
+    void aBridgeIsLeftOutAndThatIsToldOnceInEachTerm() {
+        apply("r1", "0.149.1");
+        lab.report(1, "0.149.0");
+        lab.report(2, AgentKind.BRIDGE, "0.100.0");
+        lab.run();
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+        assertThat(lab.audit()).containsExactly("rollout.create", "agent.bridge_held_back refused");
+
+        lab.beginTerm();
+        lab.run();
+        assertThat(lab.audit()).hasSize(3);
+    }
+
+    /** Release 0.149 has no traces in this receiver; of 0.148 nothing is known. */
+    @Test
+    void aVersionThatDoesNotTakeTheConfigurationWaitsForGitOrAReason() {
+        String config =
+                """
+                receivers: {fluentforward: {endpoint: "localhost:24224"}}
+                exporters: {nop: {}}
+                service: {pipelines: {%s: {receivers: [fluentforward], exporters: [nop]}}}
+                """;
+        lab.apply("r1", "0.149.1", MANUAL, POLICY, "", config.formatted("traces"));
+        lab.report(1, "0.148.0");
+        lab.run();
+        lab.run();
+        assertThat(lab.states()).containsExactly("host-1 pending");
+        assertThat(lab.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
+        assertThat(lab.rollout().state().reason())
+                .startsWith("0.149.1 rejects the configuration: ")
+                .contains("fluentforward", "Blueprint-b.yaml:");
+        assertThatThrownBy(() -> lab.act(OperatorAction.RESUME, ""))
+                .hasMessageContaining("give a reason to continue");
+        int fits = lab.fits();
+        lab.run();
+        assertThat(lab.fits()).as("the same revision is not rendered again").isEqualTo(fits);
+        lab.clock().advance(Duration.ofMinutes(1));
+        lab.run();
+        assertThat(lab.fits()).as("agents may have left").isEqualTo(fits + 1);
+
+        lab.apply("r2", "0.149.1", MANUAL, POLICY, "", config.formatted("logs"));
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+
+        lab.apply("r3", "0.149.2", MANUAL, POLICY, "", config.formatted("traces"));
+        lab.run();
+        assertThat(lab.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
+        lab.act(OperatorAction.RESUME);
+        lab.awaitStates("host-1 in_progress");
+        assertThat(lab.audit()).contains("rollout.resume refused", "rollout.resume");
+    }
+
+    /** The exporter {@code prometheus} got the setting {@code keepalive} after 0.149. */
+    @Test
+    void whoeverGoesBackWouldHaveAConfigurationThatTheVersionDoesNotTake() {
+        String config =
+                """
+                receivers: {nop: {}}
+                exporters: {prometheus: {endpoint: "localhost:8889"%s}}
+                service: {pipelines: {metrics: {receivers: [nop], exporters: [prometheus]}}}
+                """;
+        lab.apply("r1", "0.149.0", MANUAL, POLICY, "", config.formatted(""));
+        lab.report(1, "0.149.0");
+        lab.run();
+        lab.apply("r2", "0.161.0", MANUAL, POLICY, "", config.formatted(", keepalive: {idle: 5s}"));
+        lab.run();
+
+        lab.awaitStates("host-1 in_progress");
+        assertThat(lab.rollouts().events(lab.rollout().id(), Long.MAX_VALUE, 100))
+                .extracting(RolloutStore.NumberedEvent::event)
+                .filteredOn(event -> event.type().equals("config_one_way"))
+                .singleElement()
+                .satisfies(event ->
+                        assertThat(event.text()).contains("keepalive", "Blueprint-b.yaml:"));
+    }
+
+    private void apply(String revision, String version) {
+        lab.apply(revision, version, MANUAL, POLICY, "");
+    }
+}

@@ -1,0 +1,323 @@
+package dev.myriarch.delivery.install;
+
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.Await;
+import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.testing.SigningAuthority;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs in scripts/checks/hosts: installs a real collector on a new Debian with systemd, next to a
+ * real server, updates it and takes it off again. Arguments: the folder of the machine, a work
+ * folder that the machine sees too, and the one with the real agents. The work folder has the
+ * archive of the installers in {@code archives}, and what is in it in {@code bundle}.
+ */
+final class HostCheck implements AutoCloseable {
+    private static final Duration LONG = Duration.ofMinutes(4);
+    private static final String OLD = "0.164.0";
+    private static final String NEW = "0.164.1";
+
+    private final Path work;
+    private final HttpServer mirror;
+    private final DevServer server;
+    private final Machine machine;
+
+    private HostCheck(Path folder, Path work, Path peers) throws Exception {
+        this.work = work;
+        SigningAuthority signer = new SigningAuthority();
+        HostReleases releases = new HostReleases(work, peers, signer);
+        releases.publish(OLD);
+        releases.publish(NEW);
+        releases.announce(List.of(OLD, NEW));
+        declare(OLD);
+        mirror =
+                SimpleFileServer.createFileServer(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        work.resolve("mirror").toRealPath(),
+                        SimpleFileServer.OutputLevel.NONE);
+        mirror.start();
+        server =
+                DevServer.start(
+                        work.resolve("repository"),
+                        work.resolve("state"),
+                        0,
+                        Map.of(
+                                "MYRIARCH_ARTIFACTS_SOURCE_BASE_URL",
+                                "http://127.0.0.1:" + mirror.getAddress().getPort(),
+                                "MYRIARCH_ARTIFACTS_VERIFY_TRUSTED_ROOT_FILE",
+                                signer.writeRoot(work.resolve("root.json")).toString(),
+                                "MYRIARCH_OUTBOUND_ALLOWED_CIDRS",
+                                "127.0.0.0/8",
+                                "MYRIARCH_RELEASES_ENABLED",
+                                "true",
+                                "MYRIARCH_RELEASES_FIXTURE_DIR",
+                                work.resolve("releases").toString(),
+                                "MYRIARCH_DEV_INSTALL_BUNDLE_DIR",
+                                work.resolve("archives").toString()));
+        machine = Machine.boot(folder, work);
+    }
+
+    public static void main(String[] arguments) {
+        int status = 1;
+        try (HostCheck check =
+                new HostCheck(
+                        Path.of(arguments[0]), Path.of(arguments[1]), Path.of(arguments[2]))) {
+            status = check.passes() ? 0 : 1;
+        } catch (Exception | AssertionError problem) {
+            System.out.println("failed: " + problem.getMessage());
+        }
+        // A server or a client that is left would keep the process.
+        System.exit(status);
+    }
+
+    /** A failure is told with what the services of the host say. */
+    private boolean passes() throws IOException {
+        try {
+            run();
+            return true;
+        } catch (AssertionError problem) {
+            System.out.println("failed: " + problem.getMessage());
+            System.out.println(
+                    machine.run(
+                            "/opt/myriarch/updater/bin/myriarch-updater status 2>&1;"
+                                    + " journalctl -o cat -n 40 -u myriarch-updater;"
+                                    + " journalctl -o cat -n 10 -u otelcol-supervisor | cut -c1-400;"
+                                    + " true"));
+            return false;
+        }
+    }
+
+    private void run() throws IOException {
+        String before = machine.files();
+
+        String command = addHost();
+
+        require(
+                machine.run(command).contains("nothing to change"),
+                "the second installation changes something");
+        passed("the same command again changes nothing");
+
+        declare(NEW);
+        Await.patiently(() -> "a rollout that waits", LONG, () -> !waitingRollout().isEmpty());
+        // Into an empty folder, which is a new host to the installer.
+        machine.run(withOptions(command, "--root /var/tmp/newcomer"));
+        require(
+                machine.run(
+                                "/var/tmp/newcomer/opt/myriarch/collector/current/otelcol-contrib --version")
+                        .contains(OLD),
+                "a new host is ahead of the rollout");
+        passed("a host that comes during a rollout gets the version before it");
+
+        int approved =
+                server.api()
+                        .post(
+                                "/rollouts/" + waitingRollout() + "/actions/approve",
+                                "{\"wave\": 0}");
+        require(approved == 200, "the approval is answered with " + approved);
+        awaitWell(NEW);
+        Await.patiently(
+                () -> "the updater ends its work",
+                LONG,
+                () -> machine.run("cat /var/lib/myriarch-updater/*.json").contains("succeeded"));
+        require(
+                machine.run("/opt/myriarch/updater/bin/myriarch-updater status")
+                        .contains("v" + NEW),
+                "the updater does not know what it installed");
+        passed(
+                "the updater, as a service, brings the version that Git asks for; the supervisor was away for %d ms"
+                        .formatted(
+                                (supervisorMicros("ActiveEnter") - supervisorMicros("ActiveExit"))
+                                        / 1000));
+
+        // Else the updater would bring it back at once.
+        declare("");
+        byHand(OLD);
+        awaitWell(OLD);
+        passed("by hand, another version takes its place");
+
+        require(
+                machine.run(
+                                // The pattern comes from a file, or this command would be found
+                                // too.
+                                "setpriv --reuid 65534 --regid 65534 --clear-groups grep -rlsF"
+                                        + " -f /check/token /etc /opt /var /run /proc/[0-9]*/cmdline"
+                                        + " /proc/[0-9]*/environ || true")
+                        .isBlank(),
+                "others can read the token");
+        passed("nobody else can read the token");
+
+        machine.run("sh /check/bundle/deploy/scripts/install-linux.sh --uninstall");
+        require(
+                machine.run(
+                                "ls /opt /etc/systemd/system; pgrep -l 'opamp|otelcol|myriarch' || true")
+                        .lines()
+                        .noneMatch(line -> line.matches(".*(myriarch|otelcol|opamp).*")),
+                "programs or services are left");
+        machine.run("sh /check/bundle/deploy/scripts/install-linux.sh --uninstall --purge");
+        String after = machine.files();
+        require(after.equals(before), "something is left:\n" + difference(before, after));
+        passed("taken off, the host is as it was");
+    }
+
+    private static String difference(String before, String after) {
+        return after.lines().filter(line -> !before.contains(line)).toList().toString();
+    }
+
+    private static void passed(String what) {
+        System.out.println("passed: " + what);
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new AssertionError(problem);
+        }
+    }
+
+    /** Pastes what a browser has copied from the page “Add a host”, and returns it. */
+    private String addHost() throws IOException {
+        Await.patiently(
+                () -> "the server knows the releases",
+                LONG,
+                () -> server.api().get("/releases").toString().contains(NEW));
+        Path copied = work.resolve("command");
+        Map<String, String> environment =
+                Map.of(
+                        "BASE_URL", server.url().toString(),
+                        "USERNAME", server.username(),
+                        "PASSWORD", server.password(),
+                        "COMMAND_FILE", copied.toString(),
+                        "HOST_NAME", machine.run("uname -n").strip());
+        try (ProcessUnderTest browser =
+                ProcessUnderTest.start(
+                        List.of("node", "e2e/add-host.mjs"), Path.of("web"), environment)) {
+            browser.awaitLine("copied", LONG);
+            // The machine has no sudo, and the releases are signed by an authority of this check.
+            String command =
+                    withOptions(
+                            Files.readString(copied).replaceFirst("^sudo ", ""),
+                            "--trusted-root /check/root.json");
+            Files.writeString(
+                    work.resolve("token"),
+                    command.lines()
+                            .filter(line -> line.startsWith("myre_"))
+                            .findFirst()
+                            .orElseThrow());
+            long start = System.nanoTime();
+            machine.run(command);
+            long installed = System.nanoTime();
+            awaitWell(OLD);
+            passed(
+                    "the command of the page: installed after %d s, healthy with the configuration of its fleet after %d s"
+                            .formatted(
+                                    Duration.ofNanos(installed - start).toSeconds(),
+                                    Duration.ofNanos(System.nanoTime() - start).toSeconds()));
+            require(browser.awaitEnd(LONG) == 0, "the page: " + browser.errors());
+            passed("the page shows the host by its name");
+            return command;
+        }
+    }
+
+    private static String withOptions(String command, String options) {
+        return command.replace(" <<", " " + options + " <<");
+    }
+
+    /** Its id; empty when there is none. */
+    private String waitingRollout() {
+        return ApiClient.text(server.api().get("/rollouts?status=waiting_approval"), "items.0.id");
+    }
+
+    /** When systemd last saw the service do that. */
+    private long supervisorMicros(String event) {
+        return Long.parseLong(
+                machine.run(
+                                "systemctl show --value -p %sTimestampMonotonic otelcol-supervisor"
+                                        .formatted(event))
+                        .strip());
+    }
+
+    /** From the files of a mirror. */
+    private void byHand(String version) {
+        machine.run(
+                "sh /check/bundle/deploy/scripts/install-linux.sh --insecure --token-file /check/token"
+                        + " --site-type edge --site-id 0042 --trusted-root /check/root.json"
+                        + " --opamp-endpoint ws://127.0.0.1:%d/v1/opamp".formatted(server.port())
+                        + " --release-base-url file:///check/mirror --with-updater"
+                        + " --collector-version "
+                        + version);
+    }
+
+    /** The collector runs this version with the configuration of its fleet. */
+    private void awaitWell(String version) {
+        Await.patiently(
+                () -> "a collector that is well with " + version + ", now: " + collector(),
+                LONG,
+                () -> {
+                    Value agent = collector();
+                    return ApiClient.text(agent, "version").equals(version)
+                            && ApiClient.text(agent, "state").equals("ok")
+                            && ApiClient.text(agent, "configSync").equals("in_sync")
+                            && ApiClient.text(agent, "health").equals("healthy");
+                });
+    }
+
+    private Value collector() {
+        return ApiClient.at(server.api().get("/agents?kind=collector"), "items.0")
+                .orElse(new Value.Text("none"));
+    }
+
+    /** Writes the repository; an empty version asks for none. */
+    private void declare(String version) throws IOException {
+        Files.writeString(
+                Files.createDirectories(work.resolve("repository")).resolve("all.yaml"),
+                """
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Fleet
+                metadata: {name: hosts}
+                spec:
+                  selector: {matchAttributes: {site.type: edge}}
+                  blueprint: small
+                  %s
+                  update: {executor: updater}
+                ---
+                apiVersion: myriarch.dev/v1alpha1
+                kind: RolloutPolicy
+                metadata: {name: default}
+                spec:
+                  healthWait: 2s
+                  applyTimeout: 120s
+                  onFailure: pause
+                  waves: [{name: all, percent: 100, requireApproval: true}]
+                ---
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Blueprint
+                metadata: {name: small}
+                spec:
+                  config:
+                    receivers: {nop: {}}
+                    exporters: {nop: {}}
+                    service:
+                      telemetry: {metrics: {level: none}}
+                      pipelines: {logs: {receivers: [nop], exporters: [nop]}}
+                """
+                        .formatted(
+                                version.isEmpty() ? "" : "collector: {version: " + version + "}"));
+    }
+
+    @Override
+    public void close() {
+        machine.close();
+        server.close();
+        mirror.stop(0);
+    }
+}

@@ -1,0 +1,238 @@
+package dev.myriarch.delivery.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.testing.ReleaseMirror;
+import dev.myriarch.testing.Skip;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The command for Linux in real shells, with a real curl and archive. Stand-ins only for what needs
+ * root: sudo, id, and the place of the private directory. The installer in the archive tells how it
+ * was called.
+ */
+final class LinuxCommandServerTest {
+    private static final String TOKEN = "myre_" + "t".repeat(32);
+    private static final Platform LINUX = new Platform("linux", "amd64");
+    private static final String INSTALLER =
+            """
+            printf 'stdin=%s\\n' "$(cat)"
+            while [ $# -gt 0 ]; do
+              printf 'argument=%s\\n' "$1"
+              [ "$1" != --token-file ] || printf 'token=%s\\n' "$(cat "$2")"
+              shift
+            done
+            exit 22
+            """;
+
+    @TempDir private Path folder;
+    private final byte[] archive =
+            ReleaseMirror.archive(
+                    "deploy/scripts/install-linux.sh", INSTALLER.getBytes(StandardCharsets.UTF_8));
+    private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> seen = Collections.synchronizedList(new ArrayList<>());
+    private HttpServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        Skip.unlessInstalled("curl", LinuxCommandServerTest.class);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", this::answer);
+        server.start();
+        Path bin = Files.createDirectories(folder.resolve("bin"));
+        Files.createDirectories(folder.resolve("root"));
+        program(bin, "sudo", "exec \"$@\"");
+        program(bin, "id", "echo 0");
+        program(
+                bin,
+                "mktemp",
+                "[ \"$2\" = /root/myriarch-install.XXXXXXXXXX ] && exec /usr/bin/env -S PATH=/usr/bin:/bin mktemp -d \"%s/root/XXXXXXXXXX\""
+                        .formatted(folder));
+    }
+
+    private static void program(Path bin, String name, String text) throws IOException {
+        Path file = Files.writeString(bin.resolve(name), "#!/bin/sh\n" + text + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        requests.add(
+                exchange.getRequestURI()
+                        + " "
+                        + exchange.getRequestHeaders().getFirst("Authorization"));
+        lookForTheToken();
+        try (exchange) {
+            if (exchange.getRequestURI().getPath().contains("0.9.9")) {
+                exchange.getResponseHeaders().set("Location", "/elsewhere");
+                exchange.sendResponseHeaders(302, -1);
+                return;
+            }
+            exchange.sendResponseHeaders(200, archive.length);
+            exchange.getResponseBody().write(archive);
+        }
+    }
+
+    /** Everybody on the host may read arguments; root and the user may read the environment. */
+    private void lookForTheToken() throws IOException {
+        try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
+            for (Path process :
+                    processes
+                            .filter(each -> each.getFileName().toString().matches("\\d+"))
+                            .toList()) {
+                for (String file : List.of("cmdline", "environ")) {
+                    try {
+                        String text =
+                                Files.readString(
+                                        process.resolve(file), StandardCharsets.ISO_8859_1);
+                        if (text.contains(TOKEN)) {
+                            seen.add(process + "/" + file + ": " + text);
+                        }
+                        if (text.contains("--proto")) {
+                            seen.add("curl");
+                        }
+                    } catch (IOException gone) {
+                        // It ended, or is not ours.
+                    }
+                }
+            }
+        }
+    }
+
+    private record Run(int code, List<String> lines) {}
+
+    private String command(String variant, String version, String sha256) {
+        Map<String, String> site =
+                Map.of(
+                        "site.type", "store",
+                        "site.id", "0042",
+                        "site.name", "Main St. #5 (north) 100% ~a=b, c@d:e/f+g",
+                        "deployment.environment.name", "lab_1");
+        CommandRequest request =
+                CommandRequest.check(
+                        new CommandRequest.Raw(
+                                variant,
+                                List.of("linux/x86_64"),
+                                site,
+                                Optional.of("edge"),
+                                Optional.empty(),
+                                Map.of("linux", folder.resolve("my token").toString()),
+                                Optional.empty()),
+                        Set.of(LINUX),
+                        true);
+        return InstallCommandText.of(
+                new InstallCommandText.Facts(
+                        "http://127.0.0.1:" + server.getAddress().getPort(),
+                        new BundleName(SemanticVersion.parseStrict(version).orElseThrow(), LINUX),
+                        sha256),
+                request);
+    }
+
+    private Run run(String shell, String command) throws Exception {
+        Path script = Files.writeString(folder.resolve("command"), command);
+        ProcessBuilder builder = new ProcessBuilder(shell, script.toString());
+        builder.environment().put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+        Path output = folder.resolve("output");
+        Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        int code = process.waitFor();
+        try (Stream<Path> left = Files.list(folder.resolve("root"))) {
+            assertThat(left).as("the private directory is gone").isEmpty();
+        }
+        return new Run(code, Files.readAllLines(output));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sh", "bash"})
+    void theInstallerGetsEveryValueAsItIs(String shell) throws Exception {
+        String command =
+                command("lab", "0.1.0", Sha256.hex(archive))
+                        .replace(InstallCommandText.TOKEN_PLACEHOLDER, TOKEN);
+        Run run = run(shell, command);
+
+        assertThat(run.lines())
+                .contains(
+                        "stdin=",
+                        "token=" + TOKEN,
+                        "argument=--site-name",
+                        "argument=Main St. #5 (north) 100% ~a=b, c@d:e/f+g",
+                        "argument=--environment",
+                        "argument=lab_1",
+                        "argument=--fleet",
+                        "argument=edge",
+                        "argument=--insecure");
+        assertThat(run.code()).as("that of the installer").isEqualTo(22);
+        assertThat(requests)
+                .containsExactly(
+                        "/api/v1/install/bundles/myriarch-updater_0.1.0_linux_amd64.tar.gz Bearer "
+                                + TOKEN);
+        assertThat(seen).as("the token is in no argument and no environment").containsOnly("curl");
+    }
+
+    @Test
+    void whatIsWrongEndsItBeforeAnythingIsUnpacked() throws Exception {
+        String good = Sha256.hex(archive);
+        Run without = run("sh", command("lab", "0.1.0", good));
+        assertThat(without.lines()).anyMatch(line -> line.startsWith("ERROR [option_missing]"));
+        assertThat(without.code()).isEqualTo(12);
+        Run strange =
+                run(
+                        "sh",
+                        command("lab", "0.1.0", good)
+                                .replace(InstallCommandText.TOKEN_PLACEHOLDER, "myre_$(id)"));
+        assertThat(strange.code()).isEqualTo(13);
+        assertThat(requests).isEmpty();
+
+        Run other =
+                run(
+                        "sh",
+                        command("lab", "0.1.0", "ab".repeat(32))
+                                .replace(InstallCommandText.TOKEN_PLACEHOLDER, TOKEN));
+        assertThat(other.lines()).anyMatch(line -> line.startsWith("ERROR [checksum_mismatch]"));
+        assertThat(other.code()).isEqualTo(31);
+        Run sentAway =
+                run(
+                        "sh",
+                        command("lab", "0.9.9", good)
+                                .replace(InstallCommandText.TOKEN_PLACEHOLDER, TOKEN));
+        assertThat(sentAway.code()).isEqualTo(30);
+        assertThat(requests).as("redirects are not followed").hasSize(2);
+    }
+
+    @Test
+    void theTokenMayComeFromAFile() throws Exception {
+        String command = command("token_file", "0.1.0", Sha256.hex(archive));
+        assertThat(run("sh", command).code()).as("there is no file").isEqualTo(15);
+        Files.writeString(folder.resolve("my token"), TOKEN);
+        Run run = run("sh", command);
+        // The server of this test is plain, and only the variant lab takes that.
+        assertThat(run.lines()).anyMatch(line -> line.startsWith("ERROR [download_failed]"));
+        assertThat(requests).isEmpty();
+    }
+}

@@ -1,0 +1,238 @@
+package dev.myriarch.delivery.install;
+
+import static dev.myriarch.delivery.install.InstallServer.VERSION;
+import static dev.myriarch.delivery.install.InstallServer.bytes;
+import static dev.myriarch.delivery.install.InstallServer.forWindows;
+import static dev.myriarch.delivery.install.InstallServer.problem;
+import static dev.myriarch.delivery.install.InstallServer.redirect;
+import static dev.myriarch.delivery.install.InstallServer.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.install.LinuxInstaller.Result;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.testing.Skip;
+import dev.myriarch.testing.SupervisorFile;
+import dev.myriarch.updater.disk.RealDisk;
+import dev.myriarch.updater.install.Versions;
+import dev.myriarch.updater.settings.UpdateRules;
+import dev.myriarch.updater.settings.UpdaterSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** deploy/scripts/install-windows.ps1 and the command that starts it, in a real PowerShell. */
+class WindowsInstallerServerTest {
+    private static final String SHELL = System.getenv().getOrDefault("MYRIARCH_TEST_PWSH", "");
+
+    private InstallServer server;
+    private WindowsInstaller installer;
+
+    @BeforeAll
+    static void needPowerShell() {
+        Skip.unless(
+                !SHELL.isEmpty(),
+                WindowsInstallerServerTest.class,
+                "MYRIARCH_TEST_PWSH names no PowerShell 7; see docs/develop/testing.md");
+    }
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        server = new InstallServer();
+        installer = new WindowsInstaller(SHELL, folder, server);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @Test
+    void installsWhatTheUpdaterUnderstandsAndTakesItOffAgain() throws IOException {
+        assertThat(succeeded(installer.install("-DryRun")))
+                .contains("would install collector " + VERSION);
+        assertThat(installer.root).doesNotExist();
+
+        succeeded(installer.install());
+        Path settings = installer.root.resolve("ProgramData/Myriarch/settings");
+        assertThat(settings.resolve("supervisor.yaml"))
+                .content()
+                .contains("'wss://localhost:", "site.id: '0042'", "automatic_config_rollback")
+                .doesNotContain("@@", "reports_remote_config", "site.name");
+        UpdateRules.Place place =
+                UpdaterSettings.READER
+                        .load(settings.resolve("updater.yaml"), Map.of())
+                        .settings()
+                        .update()
+                        .place();
+        Versions versions =
+                new Versions(
+                        new RealDisk(),
+                        place.installDir(),
+                        "otelcol-contrib.exe",
+                        place.activation());
+        SemanticVersion active = versions.active().orElseThrow();
+        assertThat(active).hasToString(VERSION);
+        assertThat(versions.marker(active)).isPresent();
+        assertThat(versions.isWhole(active)).isTrue();
+
+        assertThat(succeeded(installer.install())).contains("nothing to change");
+
+        succeeded(installer.run(List.of("-Uninstall")));
+        assertThat(installer.root.resolve("Program Files")).isEmptyDirectory();
+        assertThat(settings).isNotEmptyDirectory();
+        succeeded(installer.run(List.of("-Uninstall", "-Purge")));
+        assertThat(installer.root.resolve("ProgramData")).isEmptyDirectory();
+    }
+
+    @Test
+    void rendersTheSupervisorFileLikeTheLinuxInstaller(@TempDir Path own) throws IOException {
+        Path data = installer.root.resolve("ProgramData/Myriarch");
+        Path settings = data.resolve("settings");
+        Path collector = installer.root.resolve("Program Files/Myriarch/collector");
+        Map<String, String> values = new HashMap<>();
+        values.put("ENDPOINT", server.url().replace("https:", "wss:") + "/v1/opamp");
+        values.put("COLLECTOR", collector + "/bin/otelcol-contrib.exe");
+        values.put("HEALTH_CONFIG", settings + "/health.yaml");
+        values.put("FALLBACK_BASE", settings + "/fallback-base.yaml");
+        values.put("SUPERVISOR_STATE", data + "/data/supervisor");
+        values.put("SITE_TYPE", "store");
+        values.put("SITE_ID", "0042");
+        Files.copy(
+                Path.of("src/test/resources/install/placeholder-fallback.yaml"),
+                Files.createDirectories(settings).resolve("fallback.yaml"));
+
+        succeeded(installer.install());
+        assertThat(settings.resolve("supervisor.yaml"))
+                .hasContent(SupervisorFile.render(VERSION, values));
+
+        Path fallback = Files.writeString(own.resolve("ours.yaml"), "# ours\n");
+        succeeded(installer.install("-FallbackConfig", fallback.toString()));
+        values.put("FALLBACK_CONFIG", settings + "/fallback.yaml");
+        assertThat(settings.resolve("supervisor.yaml"))
+                .hasContent(SupervisorFile.render(VERSION, values));
+        assertThat(settings.resolve("fallback-base.yaml")).exists();
+        assertThat(succeeded(installer.install())).contains("nothing to change");
+    }
+
+    /** PowerShell has a current folder of its own, which .NET does not know. */
+    @Test
+    void pathsCountFromWhereThePersonIs() throws IOException {
+        succeeded(
+                installer.paste(
+                        """
+                        Set-Location bundle
+                        ./deploy/scripts/install-windows.ps1 -Server %s -TokenFile ../token -Root ../root `
+                          -TrustedRoot ../trusted_root.json -SiteType store -SiteId 1
+                        exit $LASTEXITCODE
+                        """
+                                .formatted(server.url())));
+        assertThat(installer.root.resolve("ProgramData/Myriarch/settings/trusted_root.json"))
+                .exists();
+    }
+
+    @Test
+    void everyBrokenPlanIsRefused() throws IOException {
+        String plan = forWindows(server.plan());
+        List<InstallServer.Answer> answers = new ArrayList<>();
+        BrokenPlans.of(plan).values().forEach(broken -> answers.add(text(broken)));
+        answers.add(text(plan.replace("https://localhost", "https://evil.example")));
+        answers.add(text(plan.replace("wss://localhost", "wss://evil.example")));
+        answers.add(text(plan.replace("wss:", "ws:")));
+        answers.add(text(server.plan()));
+        answers.add(text("x".repeat(100_000)));
+        answers.add(redirect("https://evil.example/api/v1/install/plan"));
+        answers.add(redirect("//evil.example/api/v1/install/plan"));
+        server.next(answers.toArray(InstallServer.Answer[]::new));
+
+        // One PowerShell for all of them, which saves a minute.
+        Result result =
+                installer.paste(
+                        """
+                        1..%d | ForEach-Object {
+                          ./bundle/deploy/scripts/install-windows.ps1 -Server %s -TokenFile token -Root root -SiteType store -SiteId 1
+                          $LASTEXITCODE
+                        }
+                        """
+                                .formatted(answers.size(), server.url()));
+
+        assertThat(result.output()).as(result.text()).hasSameSizeAs(answers).containsOnly("24");
+        assertThat(server.requests()).noneMatch(request -> request.contains("/content/"));
+    }
+
+    @Test
+    void refusalsHaveTheCodesOfLinux() {
+        server.next(redirect("http://localhost:1/plan"));
+        refused("https_required", 20);
+        server.next(problem(503, "unavailable", "preparing"), problem(409, "conflict", "no_fleet"));
+        refused("plan_rejected] no_fleet", 22);
+        server.next(InstallServer::hang, InstallServer::hang, InstallServer::hang);
+        refused("plan_failed", 21, "-PlanWait", "1");
+        refused("usage", 2, "-Nonsense");
+        refused("usage", 2, "stray");
+    }
+
+    @Test
+    void filesThatAreNotWhatTheyShouldBeAreRefused() {
+        server.replace(forWindows(InstallServer.collector()), bytes("another archive"));
+        refused("checksum_mismatch", 31);
+        server.release(VERSION, "somebody-else", VERSION);
+        refused("signature_invalid", 34);
+        server.release("0.161.0", "base-release", VERSION);
+        refused("archive_invalid", 32);
+    }
+
+    @Test
+    void theCommandStartsOnlyTheInstallerThatItNames() throws IOException {
+        succeeded(installer.paste("Compress-Archive bundle/deploy bundle/all.zip"));
+        byte[] archive = Files.readAllBytes(installer.bundle.resolve("all.zip"));
+        server.replace("/api/v1/install/bundles/myriarch-updater_0.1.0_windows_amd64.zip", archive);
+        installer.fake("whoami.exe", "echo S-1-16-12288");
+        installer.fake("icacls.exe", "");
+        installer.fake("WindowsPowerShell/v1.0/powershell.exe", "printf '<%s>' \"$@\"");
+        // PowerShell has no Unblock-File on Linux.
+        String command =
+                "function Unblock-File {}\n"
+                        + Files.readString(
+                                        Path.of(
+                                                "src/test/resources/golden/install/token_inline-windows.txt"))
+                                .replace("https://fleet.example.com", server.url())
+                                .replace("@@MYRIARCH_ENROLLMENT_TOKEN@@", InstallServer.TOKEN);
+
+        assertThat(installer.paste(command).text())
+                .contains("ERROR [checksum_mismatch]")
+                .doesNotContain("<-File>");
+        assertThat(
+                        succeeded(
+                                installer.paste(
+                                        command.replace("ab".repeat(32), Sha256.hex(archive)))))
+                .contains(
+                        "install-windows.ps1><-Server>",
+                        "<-SiteId><0042><-SiteName><Main St. #5 (north)>");
+        assertThat(installer.programFiles())
+                .as("the file with the token is gone")
+                .isEmptyDirectory();
+    }
+
+    private static String succeeded(Result result) {
+        assertThat(result.status()).as(result.text()).isZero();
+        assertThat(result.text()).doesNotContain(Secrets.ALL);
+        return result.text();
+    }
+
+    private void refused(String code, int status, String... options) {
+        Result result = installer.install(options);
+        assertThat(result.text()).contains("ERROR [" + code).doesNotContain(Secrets.ALL);
+        assertThat(result.status()).as(code).isEqualTo(status);
+        assertThat(installer.root.resolve("Program Files/Myriarch/collector")).doesNotExist();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.myriarch.delivery.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFailures;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.TargetCounts;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.lib.base.Value;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class RolloutNoticesTest {
+    @Test
+    void aCompletedRolloutSaysHowManyAgentsSucceededFailedAndWereSkipped() {
+        TargetCounts counts =
+                new TargetCounts(Map.of(TargetStatus.SUCCEEDED, 7, TargetStatus.SKIPPED, 3), 1);
+
+        assertThat(
+                        facts(
+                                "rollout.completed",
+                                counts,
+                                new RolloutFailures(0, Optional.of("disk full"))))
+                .containsAllEntriesOf(
+                        Map.of("Agents", "10", "Succeeded", "7", "Failed", "0", "Skipped", "3"))
+                .containsEntry("Unhealthy before", "1")
+                .containsEntry("Most common error", "disk full");
+    }
+
+    @Test
+    void aRolledBackRolloutStillCountsItsFailures() {
+        TargetCounts counts = new TargetCounts(Map.of(TargetStatus.ROLLED_BACK, 5), 0);
+
+        assertThat(facts("rollout.rolled_back", counts, new RolloutFailures(2, Optional.of("no"))))
+                .containsEntry("Failed", "2")
+                .containsEntry("Rolled back", "5");
+    }
+
+    @Test
+    void aRolloutThatStartsHasNoResults() {
+        TargetCounts counts = new TargetCounts(Map.of(TargetStatus.PENDING, 5), 0);
+
+        assertThat(facts("rollout.started", counts, RolloutFailures.NONE))
+                .containsOnlyKeys("Configuration", "Agents");
+    }
+
+    private static Map<String, String> facts(
+            String event, TargetCounts counts, RolloutFailures failures) {
+        Rollout.Wave wave =
+                new Rollout.Wave(
+                        "all",
+                        false,
+                        WaveStatus.RUNNING,
+                        Optional.empty(),
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        counts,
+                        List.of());
+        Rollout rollout =
+                new Rollout(
+                        new RolloutId(new UUID(1, 1)),
+                        new Rollout.Change(RolloutKind.CONFIG, "linux", "", "c0ffee"),
+                        new Rollout.Request(RolloutOrigin.GITOPS, "gitops", "", Instant.EPOCH),
+                        Value.emptyMapping(),
+                        Value.emptyMapping(),
+                        Rollout.State.created(Instant.EPOCH),
+                        List.of(wave));
+        return Notices.rollout("key", event, "text", rollout, failures, Instant.EPOCH)
+                .orElseThrow()
+                .facts();
+    }
+}

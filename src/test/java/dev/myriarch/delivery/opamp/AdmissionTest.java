@@ -1,0 +1,342 @@
+package dev.myriarch.delivery.opamp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.opamp.Admission.Verdict;
+import dev.myriarch.delivery.opamp.decision.DecisionFixtures;
+import dev.myriarch.delivery.opamp.spi.OpampSettings;
+import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.wire.OpampTransport;
+import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
+import dev.myriarch.platform.auth.token.AgentCredentials;
+import dev.myriarch.testing.FakeAgentAuthenticator;
+import dev.myriarch.testing.LogCapture;
+import dev.myriarch.testing.SettableClock;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class AdmissionTest {
+    private static final InetAddress CLIENT = address("192.0.2.1");
+    private static final AgentAuthentication ACCEPTED =
+            new AgentAuthentication.Accepted(
+                    "token:1", Optional.of(new UUID(0, 1)), Map.of(), false);
+
+    private final SettableClock clock = new SettableClock(DecisionFixtures.NOW);
+    private AgentAuthentication answer = ACCEPTED;
+    private int authentications;
+    private final Backpressure backpressure = new Backpressure();
+
+    private static InetAddress address(String text) {
+        try {
+            return InetAddress.getByName(text);
+        } catch (UnknownHostException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private Admission admission(int connections, int rate, int perIp, int perToken) {
+        return new Admission(
+                new OpampSettings.Limits(connections, rate, perIp, perToken, 1024, 1024),
+                new AgentCredentials(
+                        new FakeAgentAuthenticator(_ -> {
+                            authentications++;
+                            return answer;
+                        }),
+                        false),
+                backpressure,
+                clock);
+    }
+
+    private static Verdict ask(Admission admission, InetAddress client, OpampTransport transport) {
+        return admission.admit(
+                client, Optional.of("Bearer x"), AgentCredentials.Certificate.None::new, transport);
+    }
+
+    private static Verdict ask(Admission admission) {
+        return ask(admission, CLIENT, OpampTransport.WEBSOCKET);
+    }
+
+    private static Verdict.Refused refused(int status, long seconds, String reason) {
+        return new Verdict.Refused(
+                status,
+                seconds == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds)),
+                reason);
+    }
+
+    @Test
+    void aGoodCredentialComesIn() {
+        Admission admission = admission(10, 10, 10, 0);
+        assertThat(ask(admission))
+                .isInstanceOfSatisfying(
+                        Verdict.Admitted.class,
+                        admitted -> {
+                            assertThat(admitted.credential()).isEqualTo(ACCEPTED);
+                            assertThat(admission.connections()).isEqualTo(1);
+                            admitted.ticket().release();
+                            admitted.ticket().release();
+                            assertThat(admission.connections()).isZero();
+                        });
+    }
+
+    @Test
+    void aServerThatStopsTakesNobody() {
+        Admission admission = admission(10, 10, 10, 0);
+        admission.stop();
+        assertThat(ask(admission)).isEqualTo(refused(503, 10, "shutdown"));
+        assertThat(authentications).isZero();
+    }
+
+    @Test
+    void aCrowdComesInAtTheFullRateAndHardlyAnybodyIsRefusedTwice() {
+        int crowd = 18_000;
+        Admission admission = admission(crowd, 200, crowd, 0);
+        TreeMap<Long, Integer> coming = new TreeMap<>(Map.of(0L, crowd));
+        int refusals = 0;
+        long second = 0;
+        for (; !coming.isEmpty(); second++) {
+            for (int left = coming.getOrDefault(second, 0); left > 0; left--) {
+                Verdict verdict = ask(admission);
+                if (verdict instanceof Verdict.Admitted admitted) {
+                    admitted.ticket().spoke();
+                } else if (verdict instanceof Verdict.Refused refused) {
+                    refusals++;
+                    coming.merge(
+                            second + refused.retryAfter().orElseThrow().toSeconds(),
+                            1,
+                            Integer::sum);
+                }
+            }
+            coming.remove(second);
+            clock.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(admission.connections()).isEqualTo(crowd);
+        assertThat(refusals).isLessThan(crowd);
+        assertThat(second).isLessThanOrEqualTo(93);
+    }
+
+    @Test
+    void whoDoesNotWaitCannotMakeTheLineEndless() {
+        Admission admission = admission(100, 10, 10_000, 0);
+        long longest = 0;
+        for (int attempt = 0; attempt < 5_000; attempt++) {
+            if (ask(admission) instanceof Verdict.Refused refused) {
+                longest = Math.max(longest, refused.retryAfter().orElseThrow().toSeconds());
+            }
+        }
+        assertThat(longest).isEqualTo(15);
+    }
+
+    @Test
+    void aReplicaThatIsBehindLetsNewcomersInSlowly() {
+        Admission admission = admission(100, 50, 100, 0);
+        IntStream.rangeClosed(0, Backpressure.OVERLOAD_THRESHOLD)
+                .forEach(_ -> backpressure.begin(0));
+
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission)).isEqualTo(refused(429, 5, "busy"));
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        backpressure.end(0);
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+    }
+
+    @Test
+    void firstMessagesThatAreStillToComeCountAsWorkForAWhile() {
+        Admission admission = admission(1_000, 10, 1_000, 0);
+        for (int attempt = 0; attempt < 40; attempt++) {
+            ask(admission);
+            clock.advance(Duration.ofMillis(100));
+        }
+        assertThat(admission.connections()).isEqualTo(22);
+
+        clock.advance(Duration.ofSeconds(30));
+        IntStream.range(0, 20).forEach(_ -> ask(admission));
+        assertThat(admission.connections()).isEqualTo(42);
+    }
+
+    @Test
+    void whoKeepsSilentSlowsOtherTokensDownOnlyTogetherWithThreeMore() {
+        Admission admission = admission(1_000, 10, 1_000, 0);
+        List<Integer> letIn =
+                IntStream.rangeClosed(1, 5)
+                        .mapToObj(token -> keepSilent(admission, token))
+                        .toList();
+
+        // Without the brake thirty of each would get in. It lets one through every five seconds.
+        assertThat(letIn).containsExactly(22, 15, 10, 3, 1);
+    }
+
+    /** Thirty come with one token at the replica's rate; returns how many got in. */
+    private int keepSilent(Admission admission, int token) {
+        answer =
+                new AgentAuthentication.Accepted(
+                        "token:" + token, Optional.of(new UUID(0, token)), Map.of(), false);
+        int before = admission.connections();
+        for (int attempt = 0; attempt < 30; attempt++) {
+            ask(admission);
+            clock.advance(Duration.ofMillis(100));
+        }
+        return admission.connections() - before;
+    }
+
+    @Test
+    void eachClientHasItsRate() {
+        Admission admission = admission(100, 100, 1, 0);
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission)).isEqualTo(refused(429, 5, "rate_limited"));
+        assertThat(ask(admission, address("192.0.2.2"), OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(authentications).isEqualTo(4);
+    }
+
+    @Test
+    void addressesOfOneNetworkOfVersionSixShareARate() {
+        Admission admission = admission(100, 100, 1, 0);
+        ask(admission, address("2001:db8::1"), OpampTransport.HTTP);
+        ask(admission, address("2001:db8::2"), OpampTransport.HTTP);
+
+        assertThat(ask(admission, address("2001:db8::ffff:1"), OpampTransport.HTTP))
+                .isEqualTo(refused(429, 5, "rate_limited"));
+        assertThat(ask(admission, address("2001:db8:0:1::1"), OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
+    }
+
+    @Test
+    void aFullReplicaRefusesWebSocketsBeforeItAsksForTheCredential() {
+        Admission admission = admission(1, 100, 100, 0);
+        Verdict first = ask(admission);
+        assertThat(ask(admission)).isEqualTo(refused(503, 30, "too_many"));
+        assertThat(authentications).isEqualTo(1);
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
+        ((Verdict.Admitted) first).ticket().release();
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+    }
+
+    @Test
+    void badCredentialsAndAnUnavailableStoreAreTold() {
+        Admission admission = admission(1, 1, 100, 0);
+        answer = new AgentAuthentication.Refused();
+        for (int i = 0; i < 5; i++) {
+            assertThat(ask(admission)).isEqualTo(refused(401, 0, "unauthorized"));
+        }
+        answer = new AgentAuthentication.Unavailable();
+        assertThat(ask(admission)).isEqualTo(refused(503, 5, "unavailable"));
+        answer = new AgentAuthentication.TooMany(Duration.ofMillis(1200));
+        assertThat(ask(admission)).isEqualTo(refused(429, 2, "too_many_failures"));
+        // None took a place or a token of the replica.
+        answer = ACCEPTED;
+        assertThat(admission.connections()).isZero();
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+    }
+
+    @Test
+    void aClientThatGuessesIsSlowedDownAndAGoodCredentialOfItStillCounts() {
+        Admission admission = admission(100, 100, 1000, 0);
+        answer = new AgentAuthentication.Refused();
+        for (int i = 0; i < 10; i++) {
+            assertThat(ask(admission)).isEqualTo(refused(401, 0, "unauthorized"));
+        }
+        assertThat(ask(admission)).isEqualTo(refused(429, 6, "too_many_failures"));
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isEqualTo(refused(429, 6, "too_many_failures"));
+        assertThat(ask(admission, address("192.0.2.2"), OpampTransport.HTTP))
+                .isEqualTo(refused(401, 0, "unauthorized"));
+        // To present nothing is no guess, as health checks do.
+        assertThat(
+                        admission.admit(
+                                CLIENT,
+                                Optional.empty(),
+                                AgentCredentials.Certificate.None::new,
+                                OpampTransport.HTTP))
+                .isEqualTo(refused(401, 0, "unauthorized"));
+
+        answer = ACCEPTED;
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
+        answer = new AgentAuthentication.Refused();
+        assertThat(ask(admission)).isEqualTo(refused(429, 6, "too_many_failures"));
+        clock.advance(Duration.ofSeconds(6));
+        assertThat(ask(admission)).isEqualTo(refused(401, 0, "unauthorized"));
+        assertThat(ask(admission)).isEqualTo(refused(429, 6, "too_many_failures"));
+        assertThat(admission.connections()).isZero();
+    }
+
+    @Test
+    void aCertificateIsVerifiedForThoseWhoMayTryOnly() {
+        AtomicInteger verified = new AtomicInteger();
+        Supplier<AgentCredentials.Certificate> rejected =
+                () -> {
+                    verified.incrementAndGet();
+                    return new AgentCredentials.Certificate.Rejected();
+                };
+        Admission admission = admission(100, 100, 1, 0);
+        for (int i = 0; i < 2; i++) {
+            assertThat(
+                            admission.admit(
+                                    CLIENT, Optional.empty(), rejected, OpampTransport.WEBSOCKET))
+                    .isEqualTo(refused(401, 0, "unauthorized"));
+        }
+        assertThat(admission.admit(CLIENT, Optional.empty(), rejected, OpampTransport.WEBSOCKET))
+                .isEqualTo(refused(429, 5, "rate_limited"));
+        assertThat(verified).hasValue(2);
+        assertThat(authentications).isZero();
+        assertThat(admission.connections()).isZero();
+    }
+
+    @Test
+    void theReplicaHasItsRate() {
+        Admission admission = admission(100, 1, 100, 0);
+        ask(admission);
+        ask(admission);
+        assertThat(ask(admission)).isEqualTo(refused(429, 5, "rate_limited"));
+        assertThat(admission.connections()).isEqualTo(2);
+    }
+
+    @Test
+    void aTokenHasItsConnections() {
+        Admission admission = admission(100, 100, 100, 1);
+        Verdict first = ask(admission);
+        assertThat(ask(admission)).isEqualTo(refused(429, 30, "token_limit"));
+        assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
+                .isInstanceOf(Verdict.Admitted.class);
+        ((Verdict.Admitted) first).ticket().release();
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(admission.connections()).isEqualTo(1);
+    }
+
+    @Test
+    void whoeverIsRefusedIsNamedInTheLogOnceAnHour() {
+        answer = new AgentAuthentication.Refused();
+        Admission admission = admission(10, 10, 10, 0);
+        try (LogCapture log = LogCapture.of("dev.myriarch.opamp")) {
+            ask(admission);
+            ask(admission);
+            ask(admission, address("192.0.2.2"), OpampTransport.HTTP);
+            clock.advance(Duration.ofHours(1));
+            ask(admission);
+            assertThat(log.lines())
+                    .extracting(line -> line.replaceFirst(": .*", ""))
+                    .containsExactly(
+                            "WARNING an agent at 192.0.2.1 is refused",
+                            "WARNING an agent at 192.0.2.2 is refused",
+                            "WARNING an agent at 192.0.2.1 is refused");
+        }
+    }
+}

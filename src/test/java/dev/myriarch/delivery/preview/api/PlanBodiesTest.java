@@ -1,0 +1,48 @@
+package dev.myriarch.delivery.preview.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.preview.Preview;
+import dev.myriarch.delivery.preview.Preview.FleetChange;
+import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
+import dev.myriarch.delivery.rollout.RolloutTarget.Refs;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.testing.TestRedactor;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class PlanBodiesTest {
+    @Test
+    void aDiffIsTheSameForARightAndAWrongGuess() {
+        assertThat(diff("hunter2")).contains("[REDACTED]").isEqualTo(diff("letmein"));
+    }
+
+    private static String diff(String guess) {
+        byte[] now = "password: hunter2".getBytes(UTF_8);
+        byte[] then = ("name: other\npassword: " + guess).getBytes(UTF_8);
+        Refs refs = new Refs(ConfigHash.of(now).hex(), ConfigHash.of(then).hex());
+        List<RefChange> changes = List.of(new RefChange(refs, 1, new AgentId(new UUID(1, 1))));
+        FleetChange fleet = new FleetChange("f", 1, 0, changes, Optional.empty(), Optional.empty());
+        Preview preview =
+                new Preview(
+                        Optional.empty(),
+                        List.of(),
+                        1,
+                        List.of(),
+                        List.of(fleet),
+                        Map.of(ConfigHash.of(then), then));
+        return new PlanBodies(_ -> Optional.of(now), TestRedactor.create())
+                .plan("r", Optional.empty(), List.of(), Optional.of(preview))
+                .fleets()
+                .getFirst()
+                .changes()
+                .getFirst()
+                .diff()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,326 @@
+package dev.myriarch.delivery.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.preview.Previewer;
+import dev.myriarch.delivery.rollout.controller.EffectDispatcher;
+import dev.myriarch.delivery.rollout.controller.RolloutRunner;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.pg.CommitAuthorsPg;
+import dev.myriarch.delivery.rollout.pg.DecisionStorePg;
+import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
+import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
+import dev.myriarch.delivery.version.VersionTargets;
+import dev.myriarch.delivery.version.pg.VersionSelectionStorePg;
+import dev.myriarch.fleet.agent.Assignment;
+import dev.myriarch.fleet.agent.Description;
+import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.fleet.agent.pg.AgentStorePg;
+import dev.myriarch.fleet.assignment.AssignmentDryRun;
+import dev.myriarch.fleet.assignment.AssignmentService;
+import dev.myriarch.fleet.assignment.BaselineKeeper;
+import dev.myriarch.fleet.assignment.Baselines;
+import dev.myriarch.fleet.assignment.StoppedChanges;
+import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
+import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
+import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
+import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
+import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
+import dev.myriarch.lib.base.UuidV7;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.DatabaseUrl;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.AgentKind;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.RemoteConfigStatus;
+import dev.myriarch.testing.AgentReports;
+import dev.myriarch.testing.DirectBus;
+import dev.myriarch.testing.SettableClock;
+import dev.myriarch.testing.TestDatabase;
+import dev.myriarch.testing.TestRepository;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** A fleet with one policy on a real database; its agents report what the test says. */
+public final class FleetInDatabase implements AutoCloseable {
+    public static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
+
+    private final String policy;
+    private final TestDatabase test = TestDatabase.create();
+    private final SettableClock clock = new SettableClock(NOW);
+    private final DirectBus bus = new DirectBus();
+    private final AgentStorePg agents = new AgentStorePg(test.database());
+    private final GitopsStorePg gitops = new GitopsStorePg(test.database());
+    private final ActiveSnapshot snapshot = new ActiveSnapshot(gitops);
+    private final VersionTargets targets =
+            new VersionTargets(new VersionSelectionStorePg(test.database()));
+    private final Baselines baselines = new Baselines(new BaselineStorePg(test.database()), clock);
+    private final AssignmentService assignment =
+            new AssignmentService(
+                    snapshot,
+                    new AssignmentService.Stores(
+                            agents,
+                            new AssignmentStorePg(test.database()),
+                            new RenderedConfigStorePg(test.database()),
+                            baselines),
+                    targets::version,
+                    bus,
+                    clock,
+                    (_, _) -> {});
+    private Optional<String> author = Optional.empty();
+    private final List<String> notices = new ArrayList<>();
+    private final List<Effect.Update> updates = new ArrayList<>();
+    private Consumer<Effect.AskCheck> checks = _ -> {};
+    private final RolloutRunner runner = replica();
+
+    /**
+     * @param policy spec of the policy {@code default}; empty for a repository without one
+     */
+    public FleetInDatabase(String policy) {
+        this.policy = policy;
+        var _ = baselines.follow(bus);
+    }
+
+    @Override
+    public void close() {
+        test.close();
+    }
+
+    /** Another replica of the same cluster. */
+    public RolloutRunner replica() {
+        return replica(database());
+    }
+
+    /** The same with a database of its own choice in between. */
+    public RolloutRunner replica(Database database) {
+        return new RolloutRunner(
+                snapshot,
+                new RolloutRunner.Stores(
+                        new RolloutViewsPg(database),
+                        new DecisionStorePg(
+                                database,
+                                AuditLogPg::new,
+                                transaction -> new KeyValueStorePg(transaction, clock)),
+                        rollouts(),
+                        new CommitAuthorsPg(database),
+                        new StoppedChanges(agents, baselines)::among),
+                bus,
+                clock,
+                () -> RolloutView.Surroundings.calm(Duration.ofMinutes(2)),
+                "UTC",
+                () -> UuidV7.create(clock.instant()),
+                new Calls());
+    }
+
+    private final class Calls implements EffectDispatcher {
+        /** A test that plays the executor calls {@link RolloutRunner#due} when it chooses. */
+        @Override
+        public void start(Effect.StartUpdates start) {
+            updates.addAll(start.updates());
+        }
+
+        @Override
+        public void tell(Effect.Notify notice) {
+            notices.add(notice.type());
+        }
+
+        @Override
+        public void ask(Effect.AskCheck question) {
+            checks.accept(question);
+        }
+    }
+
+    /** What executors were given since the last call. */
+    public List<Effect.Update> takeUpdates() {
+        List<Effect.Update> taken = List.copyOf(updates);
+        updates.clear();
+        return taken;
+    }
+
+    /** Who asks the checks of waves. */
+    public void checks(Consumer<Effect.AskCheck> asker) {
+        checks = asker;
+    }
+
+    /** From now on commits name this e-mail address. */
+    public void author(Optional<String> email) {
+        author = email;
+    }
+
+    /** Says what a revision would do here. */
+    public Previewer previewer() {
+        AssignmentStorePg assignments = new AssignmentStorePg(database());
+        return new Previewer(
+                snapshot::current,
+                new AssignmentDryRun(agents, assignments, baselines, targets::version),
+                new Previewer.Rollouts(
+                        new RolloutViewsPg(database()),
+                        rollouts(),
+                        () -> RolloutView.Surroundings.calm(Duration.ofMinutes(2)),
+                        "UTC"),
+                () -> UuidV7.create(clock.instant()),
+                clock);
+    }
+
+    /** Types of what people were told. */
+    public List<String> notices() {
+        return List.copyOf(notices);
+    }
+
+    public Database database() {
+        return test.database();
+    }
+
+    public DatabaseUrl url() {
+        return test.url();
+    }
+
+    public SettableClock clock() {
+        return clock;
+    }
+
+    public ActiveSnapshot snapshot() {
+        return snapshot;
+    }
+
+    public RolloutStorePg rollouts() {
+        return new RolloutStorePg(database());
+    }
+
+    /** The rollout that is under way. */
+    public Rollout rollout() {
+        assertThat(rollouts().live()).hasSize(1);
+        return rollouts().live().getFirst();
+    }
+
+    /** A revision that does not rule yet. */
+    public Snapshot candidate(String revision, String more) {
+        return repository(TestRepository.MINIMAL_CONFIG + more).snapshot(revision);
+    }
+
+    private TestRepository repository(String config) {
+        TestRepository policies =
+                policy.isEmpty()
+                        ? TestRepository.empty()
+                        : TestRepository.empty().object("RolloutPolicy", "default", policy);
+        return policies.blueprint("b", config).object("Fleet", "f", "selector: {}\nblueprint: b");
+    }
+
+    /** Applies a revision whose configurations end with {@code more}. */
+    public void activate(String revision, String more) {
+        activateConfig(revision, TestRepository.MINIMAL_CONFIG + more);
+    }
+
+    /** Applies a revision with this configuration. */
+    public void activateConfig(String revision, String config) {
+        activate(revision, repository(config));
+    }
+
+    /** Applies a revision with these objects. */
+    public void activate(String revision, TestRepository repository) {
+        Instant now = clock.instant();
+        gitops.recordFound(new Commit(revision, "", author.orElse(""), "", now), now);
+        assertThat(gitops.apply(repository.snapshot(revision), repository.files(), List.of(), now))
+                .isNotNull();
+        assertThat(snapshot.reload()).isPresent();
+        assignment.reassignAll();
+    }
+
+    /** Everybody is connected and healthy, and lacks what Git has. */
+    public static void letAllLack(Database database) {
+        database.update(
+                """
+                UPDATE agents SET kind = 'collector', online = true, healthy = true, fleet_name = 'f',
+                  desired_config_hash = repeat('a', 64), assigned_config_hash = repeat('c', 64),
+                  failed_config_hash = NULL, assignment_error = '', connected_at = '2026-01-01',
+                  remote_config_hash = repeat('a', 64)
+                """,
+                Jdbc.Binder.NONE);
+    }
+
+    /** So many of the agents that were offered that change say that they have it. */
+    public static void letApply(Database database, int agents) {
+        database.update(
+                """
+                UPDATE agents SET remote_config_hash = desired_config_hash,
+                  remote_config_status = 'applied', remote_config_at = updated_at
+                WHERE id IN (SELECT id FROM agents WHERE remote_config_hash <> desired_config_hash LIMIT ?)
+                """,
+                parameters -> parameters.integer(agents));
+    }
+
+    /** Planner and engine do all that is due. */
+    public void run() {
+        snapshot.current()
+                .ifPresent(active ->
+                        assertThat(new BaselineKeeper(baselines).update(active)).isTrue());
+        runner.plan();
+        runner.tick();
+    }
+
+    public static AgentId id(int number) {
+        return new AgentId(new UUID(0x0190_0000_0000_7000L, 0x8000_0000_0000_0000L | number));
+    }
+
+    /** An agent whose host is named after its number. */
+    public void connect(int number, Map<String, String> attributes) {
+        Description description =
+                new Description(
+                        Map.of("host.name", "host-" + number), attributes, Map.of(), Map.of(), 0);
+        AgentReports.describe(
+                agents, id(number), AgentKind.COLLECTOR, description, "token", clock.instant());
+        AgentReports.online(agents, id(number), "replica", "websocket", "127.0.0.1", NOW);
+        assignment.assign(agents.find(id(number)).orElseThrow());
+        healthy(number);
+    }
+
+    private void healthy(int number) {
+        health(number, Value.ofTexts(Map.of("status", "StatusOK")));
+    }
+
+    /** The agent is well as a whole, whatever its components say. */
+    public void health(int number, Value tree) {
+        AgentReports.health(agents, id(number), true, tree, clock.instant());
+    }
+
+    public Assignment assignment(int number) {
+        return agents.find(id(number)).orElseThrow().assignment();
+    }
+
+    /** The agent runs what it was offered. */
+    public void applied(int number) {
+        report(number, RemoteConfigStatus.APPLIED, "");
+        healthy(number);
+    }
+
+    /** The agent refuses what it was offered. */
+    public void refused(int number, String error) {
+        report(number, RemoteConfigStatus.FAILED, error);
+        AgentReports.failed(agents, id(number), desired(number));
+    }
+
+    private void report(int number, RemoteConfigStatus status, String error) {
+        AgentReports.remoteConfig(
+                agents,
+                id(number),
+                new Reported.RemoteConfig(
+                        Optional.of(desired(number)), status, error, clock.instant()));
+    }
+
+    private ConfigHash desired(int number) {
+        return assignment(number).desired().orElseThrow();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.myriarch.delivery.rollout.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.ActionPrecondition;
+import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.engine.ExecutorSteps;
+import dev.myriarch.delivery.rollout.engine.TargetStarter;
+import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
+import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
+import dev.myriarch.fleet.agent.pg.AgentPopulation;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.ForwardingDatabase;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.testing.RowsRead;
+import dev.myriarch.testing.WatchedDatabase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The work on a large rollout grows with what has changed, not with its targets. */
+final class LargeRolloutPgTest {
+    private static final int AGENTS = 2200;
+    private static final int AT_ONCE = 1100;
+
+    private final FleetInDatabase fleet =
+            new FleetInDatabase("maxConcurrent: " + AT_ONCE + "\nhealthWait: 1m");
+
+    private final Counting own = new Counting();
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void itGoesForthAndBackInPartsAndReadsOnlyWhoHasChanged() {
+        Database database = fleet.database();
+        fleet.activate("r1", "extensions: {}\n");
+        AgentPopulation.fill(database, AGENTS);
+        FleetInDatabase.letAllLack(database);
+        WatchedDatabase watched = new WatchedDatabase(own);
+        RolloutRunner runner = fleet.replica(watched);
+        runner.plan();
+        runner.tick();
+        RolloutId id = fleet.rollout().id();
+        assertThat(count(TargetStatus.IN_PROGRESS)).isEqualTo(AT_ONCE);
+        assertThat(watched.takeStatements())
+                .hasSizeLessThan(100)
+                .filteredOn(sql -> sql.startsWith("UPDATE agents"))
+                .hasSize(Math.ceilDiv(AT_ONCE, RolloutReconciler.PART));
+        runner.tick();
+
+        assertThat(own.rowsRead(runner::tick)).as("nothing has changed").isLessThan(20);
+        FleetInDatabase.letApply(database, 5);
+        assertThat(own.rowsRead(runner::tick)).as("five have reported").isBetween(5L, 300L);
+        assertThat(count(TargetStatus.VERIFYING)).isEqualTo(5);
+        fleet.clock().advance(Duration.ofMinutes(1));
+        assertThat(own.rowsRead(runner::tick)).as("five make room").isBetween(10L, 500L);
+        assertThat(count(TargetStatus.SUCCEEDED)).isEqualTo(5);
+        assertThat(count(TargetStatus.IN_PROGRESS)).isEqualTo(AT_ONCE);
+        assertThat(
+                        RowsRead.during(
+                                database,
+                                each -> assertThat(new RolloutStorePg(each).live()).hasSize(1)))
+                .as("lists and the overview")
+                .isLessThan(50);
+        assertThat(
+                        new RolloutViewsPg(database)
+                                .shown(id, RolloutView.Surroundings.calm(Duration.ZERO))
+                                .orElseThrow()
+                                .targets())
+                .hasSizeBetween(1, 500);
+
+        RolloutTarget last =
+                fleet.rollouts().targets(id).stream()
+                        .filter(TargetStarter::isWaiting)
+                        .toList()
+                        .getLast();
+        EngineEvent batch =
+                new EngineEvent.ExecutorNeeded(0, List.of(ExecutorSteps.next(last, false)));
+        assertThat(
+                        new RolloutViewsPg(database)
+                                .view(id, batch, RolloutView.Surroundings.calm(Duration.ZERO))
+                                .orElseThrow()
+                                .targets())
+                .as("a batch for an executor, and those that hold a slot")
+                .hasSize(1 + AT_ONCE);
+
+        Rollout before = fleet.rollout();
+        fleet.replica().tick();
+        assertThat(fleet.rollout()).as("a new leader finds nothing to write").isEqualTo(before);
+
+        ask(id, OperatorAction.PAUSE);
+        ask(id, OperatorAction.ROLLBACK);
+        runner.tick();
+        assertThat(fleet.rollout().state().status()).isEqualTo(RolloutStatus.ROLLING_BACK);
+        FleetInDatabase.letApply(database, AGENTS);
+        database.update(
+                "UPDATE agents SET remote_config_status = 'applied', remote_config_at = updated_at",
+                Jdbc.Binder.NONE);
+        runner.tick();
+        Rollout end = fleet.rollouts().find(id).orElseThrow();
+        assertThat(end.state().status()).isEqualTo(RolloutStatus.ROLLED_BACK);
+        assertThat(end.counts().of(TargetStatus.ROLLED_BACK)).isEqualTo(AT_ONCE + 5);
+        assertThat(number(database, "SELECT count(*) AS number FROM rollout_news")).isZero();
+    }
+
+    private void ask(RolloutId id, OperatorAction action) {
+        Rollout _ =
+                fleet.replica()
+                        .act(
+                                id,
+                                new EngineEvent.Requested(
+                                        action,
+                                        new Person("user:ada", Optional.empty()),
+                                        "because"),
+                                new ActionPrecondition(Optional.empty(), Optional.empty()));
+    }
+
+    private int count(TargetStatus status) {
+        return fleet.rollout().counts().of(status);
+    }
+
+    /**
+     * Counts the rows that PostgreSQL looks at, in transactions that end as they would without it.
+     */
+    private final class Counting extends ForwardingDatabase {
+        private long rows;
+
+        long rowsRead(Runnable work) {
+            rows = 0;
+            work.run();
+            return rows;
+        }
+
+        @Override
+        protected <T> T run(String sql, Function<Jdbc, T> statement) {
+            return inTransaction(statement::apply);
+        }
+
+        @Override
+        public <T> T inTransaction(Function<Database, T> body) {
+            List<T> result = new ArrayList<>();
+            rows += RowsRead.during(fleet.database(), each -> result.add(body.apply(each)));
+            return result.getFirst();
+        }
+
+        @Override
+        public void afterCommit(Runnable effect) {
+            fleet.database().afterCommit(effect);
+        }
+
+        @Override
+        public boolean isExclusive() {
+            return false;
+        }
+    }
+
+    private static long number(Database database, String sql) {
+        return database.one(sql, Jdbc.Binder.NONE, row -> row.bigint("number")).orElseThrow();
+    }
+}

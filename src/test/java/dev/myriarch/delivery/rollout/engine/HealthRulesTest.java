@@ -1,0 +1,263 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.Policies;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutLab;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.TestAgent;
+import dev.myriarch.fleet.agent.ConfigProof;
+import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.RemoteConfigStatus;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What an agent may and may not do once it says that it has what it was offered. */
+class HealthRulesTest {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration WAIT = Duration.ofSeconds(60);
+
+    private final RolloutLab lab =
+            RolloutLab.config(Policies.plain(RolloutKind.CONFIG).policy(), 1).tick();
+
+    private void agent(UnaryOperator<TestAgent> change) {
+        lab.agent(0, change).tick();
+    }
+
+    private void assertFailed(String reason) {
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.FAILED);
+        assertThat(lab.reason(0)).isEqualTo(reason);
+    }
+
+    @Test
+    void anAgentThatStaysHealthySucceedsAtTheEndOfTheWait() {
+        lab.allApply().after(WAIT.minus(SECOND));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void anUnhealthyReportFailsTheTarget() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.unhealthy("exporter: connection refused", lab.now));
+        assertFailed("unhealthy");
+        assertThat(lab.target(0).state().message())
+                .isEqualTo("the collector is unhealthy: exporter: connection refused");
+    }
+
+    @Test
+    void aCollectorThatDiesBeforeAnybodyLooksFailsAtTheFirstLook() {
+        lab.agent(0, agent -> agent.applies(lab.now));
+        lab.now = lab.now.plusSeconds(2);
+        lab.agent(0, agent -> agent.unhealthy("exit status 1", lab.now));
+        lab.after(Duration.ofSeconds(3));
+        assertFailed("unhealthy");
+    }
+
+    @Test
+    void theLastWordsOfTheOldProcessCountForTwoMinutesAtMost() {
+        lab.agent(0, agent -> agent.unhealthy("exit status 1", lab.now.minus(SECOND))).allApply();
+        lab.after(WAIT);
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
+        lab.after(WAIT);
+        assertFailed("unhealthy");
+    }
+
+    @Test
+    void theNewProcessMayReplaceThemAndHasToStayHealthyFromThenOn() {
+        lab.agent(0, agent -> agent.unhealthy("exit status 1", lab.now.minus(SECOND))).allApply();
+        lab.after(WAIT);
+        agent(agent -> agent.healthy(lab.now));
+        assertThat(lab.after(WAIT.minus(SECOND)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aStartIsNoFailureUntilTheApplyTimeout() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.starting(lab.now));
+        lab.after(Duration.ofMinutes(9));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
+        lab.after(Duration.ofMinutes(1));
+        assertFailed("unhealthy");
+    }
+
+    @Test
+    void oneRestartIsAllowedAndTheSecondIsACrashLoop() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.starting(lab.now));
+        lab.after(SECOND);
+        agent(agent -> agent.healthy(lab.now));
+        lab.after(SECOND);
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
+        agent(agent -> agent.starting(lab.now));
+        assertFailed("crash_loop");
+    }
+
+    @Test
+    void anUnhealthyReportFailsTheTargetAlsoWhenItEndedBetweenTwoTicks() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.unhealthy("queue is full", lab.now).healthy(lab.now.plusMillis(1)));
+        assertFailed("unhealthy");
+        assertThat(lab.target(0).state().message())
+                .isEqualTo("the collector is unhealthy: queue is full");
+    }
+
+    @Test
+    void anUnhealthyReportFromBeforeTheWaitDoesNotCount() {
+        agent(agent -> agent.unhealthy("exit status 1", lab.now).healthy(lab.now));
+        assertThat(lab.after(SECOND).allApply().after(WAIT).status(0))
+                .isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void theErrorOfARejectionSurvivesTheRollbackOfTheSupervisor() {
+        agent(agent ->
+                agent.refuses("unknown exporter", lab.now)
+                        .reports(TestAgent.OLD, RemoteConfigStatus.APPLIED, "", lab.now));
+        assertThat(lab.target(0).state().message())
+                .isEqualTo("the agent rejected the configuration: unknown exporter");
+    }
+
+    @Test
+    void aReconnectDoesNotHideAnUnhealthyReport() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.unhealthy("panic", lab.now).restarted(lab.now.plusSeconds(5)));
+        assertFailed("unhealthy");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReconnectWithinThirtySecondsNeitherFailsNorRestartsTheWait(DisconnectCause cause) {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.offline(cause, lab.now));
+        lab.after(Duration.ofSeconds(29));
+        agent(agent -> agent.online(lab.now));
+        assertThat(lab.after(Duration.ofSeconds(29)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aProxyThatEndsEveryConnectionDoesNotProlongTheWait() {
+        lab.allApply();
+        for (int connection = 0; connection < 3; connection++) {
+            lab.after(Duration.ofSeconds(19));
+            agent(agent -> agent.offline(DisconnectCause.NETWORK, lab.now));
+            lab.after(SECOND);
+            agent(agent -> agent.online(lab.now));
+        }
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aTargetDoesNotSucceedWhileItsAgentIsOffline() {
+        lab.allApply().after(WAIT.minus(SECOND));
+        agent(agent -> agent.offline(DisconnectCause.NETWORK, lab.now));
+        assertThat(lab.after(Duration.ofSeconds(29)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        lab.after(SECOND);
+        assertFailed("offline");
+    }
+
+    @Test
+    void aLongGapThatEndedBetweenTwoTicksRestartsTheWait() {
+        lab.allApply().agent(0, agent -> agent.offline(DisconnectCause.NETWORK, lab.now));
+        lab.now = lab.now.plusSeconds(31);
+        agent(agent -> agent.online(lab.now));
+        assertThat(lab.after(WAIT.minus(SECOND)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aSupervisorThatIsRestartedOnceHasToStayHealthyFromThenOn() {
+        lab.allApply().after(Duration.ofSeconds(50));
+        agent(agent -> agent.shutsDown(lab.now));
+        agent(agent -> agent.offline(DisconnectCause.AGENT, lab.now));
+        lab.after(SECOND);
+        agent(agent -> agent.restarted(lab.now));
+        assertThat(lab.after(WAIT.minus(SECOND)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void theSecondReconnectWithANewProcessIsACrashLoop() {
+        lab.allApply().after(Duration.ofSeconds(20));
+        agent(agent -> agent.restarted(lab.now));
+        assertThat(lab.after(Duration.ofSeconds(50)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        agent(agent -> agent.restarted(lab.now));
+        assertFailed("crash_loop");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REPLICA_STOPPED", "REPLICA_LOST"})
+    void theEndOfAReplicaFailsNobodyAndTheWaitBeginsAgain(DisconnectCause cause) {
+        lab.allApply().after(WAIT.minus(SECOND));
+        agent(agent -> agent.offline(cause, lab.now));
+        lab.after(RolloutLab.GRACE.minus(SECOND));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
+        agent(agent -> agent.online(lab.now));
+        assertThat(lab.after(WAIT.minus(SECOND)).status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void serversThatRestartAgainAndAgainNeitherFailAnAgentNorKeepItForEver() {
+        lab.allApply();
+        for (int restart = 0; restart < 70; restart++) {
+            lab.after(Duration.ofSeconds(30));
+            lab.agent(0, agent -> agent.online(lab.now)).tick();
+            assertThat(lab.status(0)).isNotEqualTo(TargetStatus.FAILED);
+        }
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void anAgentThatDoesNotComeBackFromTheEndOfAReplicaFails() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.offline(DisconnectCause.REPLICA_LOST, lab.now));
+        lab.after(RolloutLab.GRACE);
+        assertFailed("offline");
+    }
+
+    @Test
+    void anAgentThatRunsSomethingElseFailsAtTheEndOfTheWait() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.proof(ConfigProof.Result.DIFFERS, "exporters.otlp.endpoint"));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
+        lab.after(WAIT);
+        assertFailed("running_differs");
+        assertThat(lab.target(0).state().message()).endsWith(": exporters.otlp.endpoint");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"VERIFIED", "LEFT_OUT", "UNKNOWN"})
+    void whatProvesNoDifferenceIsNoFailure(ConfigProof.Result result) {
+        lab.allApply();
+        agent(agent -> agent.proof(result));
+        assertThat(lab.after(WAIT).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void anAgentThatNeverSaysThatItHasItFailsAfterTheApplyTimeout() {
+        lab.after(Duration.ofMinutes(10).minus(SECOND));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.IN_PROGRESS);
+        lab.after(SECOND);
+        assertFailed("apply_timeout");
+    }
+
+    @Test
+    void theTimeOutsideAConnectionDoesNotCountAgainstAnAgentThatHasNotApplied() {
+        lab.after(Duration.ofMinutes(9));
+        agent(agent -> agent.offline(DisconnectCause.REPLICA_LOST, lab.now));
+        lab.after(Duration.ofSeconds(90));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.IN_PROGRESS);
+        agent(agent -> agent.online(lab.now));
+        lab.after(Duration.ofMinutes(9));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.IN_PROGRESS);
+        lab.after(Duration.ofMinutes(1));
+        assertFailed("apply_timeout");
+    }
+}

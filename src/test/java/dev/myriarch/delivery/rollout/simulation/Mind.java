@@ -1,0 +1,45 @@
+package dev.myriarch.delivery.rollout.simulation;
+
+import dev.myriarch.delivery.rollout.controller.TargetWorkQueue;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.engine.RolloutDecider;
+import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
+import dev.myriarch.fleet.assignment.FirstConfig;
+import dev.myriarch.fleet.assignment.FleetHistory;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides for the replicas: the real code, or {@link PlantedMistake} around it. */
+interface Mind {
+    /** The real code. */
+    Mind REAL = new Mind() {};
+
+    /** Whether every second run divides its rollouts as if they were large. */
+    default boolean divides() {
+        return true;
+    }
+
+    default void hear(TargetWorkQueue workQueue, List<AgentId> news) {
+        workQueue.hear(news);
+    }
+
+    default Decision plan(FleetView view, Instant now) {
+        return view.goal().isPresent()
+                ? RolloutPlanner.plan(view, now)
+                : RolloutPlanner.planDeleted(view, now);
+    }
+
+    default FirstConfig firstConfig(FleetHistory fleet) {
+        return FirstConfig.choose(Joining.IMMEDIATE, true, fleet, Optional.empty());
+    }
+
+    default Decision decide(RolloutView view, EngineEvent event, Instant now) {
+        return RolloutDecider.decide(view, event, now);
+    }
+}

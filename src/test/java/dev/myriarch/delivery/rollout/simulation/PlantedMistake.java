@@ -1,0 +1,557 @@
+package dev.myriarch.delivery.rollout.simulation;
+
+import dev.myriarch.delivery.rollout.CheckReply;
+import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.TargetCounts;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.controller.TargetWorkQueue;
+import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.AgentView.History;
+import dev.myriarch.delivery.rollout.decision.AgentView.Link;
+import dev.myriarch.delivery.rollout.decision.AgentView.Place;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Timing;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
+import dev.myriarch.fleet.assignment.FirstConfig;
+import dev.myriarch.fleet.assignment.FleetHistory;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.DisconnectCause;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Mistakes that somebody could make in the code that decides. Each hides a fact from it, or changes
+ * what it says, and the simulation has to notice.
+ */
+enum PlantedMistake implements Mind {
+    STARTS_EVERYBODY_AT_ONCE {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            return with(
+                    real, 0, real.timing(), real.failureThreshold(), real.windows(), real.gates());
+        }
+    },
+    FORGETS_THE_LIMIT_OF_SITES {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            return with(
+                    real,
+                    real.maxConcurrent(),
+                    real.timing(),
+                    real.failureThreshold(),
+                    real.windows(),
+                    new Gates(
+                            real.gates().runningProof(),
+                            Optional.empty(),
+                            real.gates().freezes(),
+                            false));
+        }
+    },
+    FORGETS_WINDOWS {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            return with(
+                    real,
+                    real.maxConcurrent(),
+                    real.timing(),
+                    real.failureThreshold(),
+                    new Windows("site.timezone", "UTC", List.of()),
+                    real.gates());
+        }
+    },
+    FORGETS_FREEZES {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            Gates gates = real.gates();
+            return with(
+                    real,
+                    real.maxConcurrent(),
+                    real.timing(),
+                    real.failureThreshold(),
+                    real.windows(),
+                    new Gates(
+                            gates.runningProof(),
+                            gates.siteLimit(),
+                            List.of(),
+                            gates.differentPerson()));
+        }
+    },
+    BELIEVES_WHAT_AN_AGENT_SAYS {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            Gates gates = real.gates();
+            return with(
+                    real,
+                    real.maxConcurrent(),
+                    real.timing(),
+                    real.failureThreshold(),
+                    real.windows(),
+                    new Gates(false, gates.siteLimit(), gates.freezes(), gates.differentPerson()));
+        }
+    },
+    BLAMES_THE_CHANGE_FOR_EVERYTHING {
+        @Override
+        Optional<RolloutChange> change(RolloutChange real) {
+            return Optional.of(
+                    real instanceof RolloutChange.UpdateTarget(var target)
+                            ? new RolloutChange.UpdateTarget(
+                                    target.with(
+                                            target.state(),
+                                            with(target.observations(), Observations.Before.WELL)))
+                            : real);
+        }
+    },
+    SHORTENS_THE_HEALTH_WAIT {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            Timing timing = real.timing();
+            return with(
+                    real,
+                    real.maxConcurrent(),
+                    new Timing(
+                            timing.healthWait().dividedBy(2),
+                            timing.applyTimeout(),
+                            timing.offlineGracePeriod()),
+                    real.failureThreshold(),
+                    real.windows(),
+                    real.gates());
+        }
+    },
+    TOLERATES_ANOTHER_FAILURE {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            FailureThreshold threshold = real.failureThreshold();
+            return with(
+                    real,
+                    real.maxConcurrent(),
+                    real.timing(),
+                    new FailureThreshold(threshold.maxFailed() + 1, threshold.maxFailedPercent()),
+                    real.windows(),
+                    real.gates());
+        }
+    },
+    TAKES_THE_TIME_OF_THE_SERVER {
+        @Override
+        AgentView agent(AgentView real) {
+            return with(real, real.link(), new Place("", real.place().site()));
+        }
+    },
+    BLAMES_AGENTS_FOR_THE_END_OF_A_REPLICA {
+        @Override
+        AgentView agent(AgentView real) {
+            Link link = real.link();
+            return with(
+                    real,
+                    new Link(
+                            link.online(),
+                            link.since(),
+                            link.cause().map(_ -> DisconnectCause.NETWORK)),
+                    real.place());
+        }
+    },
+    SEES_ONLY_THE_LATEST_HEALTH {
+        @Override
+        AgentView agent(AgentView real) {
+            History history = real.history();
+            return with(
+                    real,
+                    new History(
+                            Optional.empty(),
+                            history.rejection(),
+                            history.longGapEndedAt(),
+                            history.processChangedAt()));
+        }
+    },
+    RESTARTS_THE_HEALTH_WAIT_WITH_EVERY_RECONNECT {
+        @Override
+        AgentView agent(AgentView real) {
+            History history = real.history();
+            return with(
+                    real,
+                    new History(
+                            history.fault(),
+                            history.rejection(),
+                            Optional.of(real.link().since()),
+                            history.processChangedAt()));
+        }
+    },
+    FAILS_A_TARGET_AT_THE_FIRST_GAP {
+        @Override
+        AgentView agent(AgentView real) {
+            Link link = real.link();
+            return link.online() || link.isLostByServer()
+                    ? real
+                    : with(
+                            real,
+                            new Link(false, link.since().minusSeconds(30), link.cause()),
+                            real.place());
+        }
+    },
+    PUTS_OFFLINE_AGENTS_INTO_EARLY_WAVES {
+        @Override
+        Candidate candidate(Candidate real) {
+            AgentView agent = real.agent();
+            return new Candidate(
+                    with(
+                            agent,
+                            new Link(true, agent.link().since(), Optional.empty()),
+                            agent.place()),
+                    real.hostName(),
+                    real.attributes(),
+                    real.latest());
+        }
+    },
+    WAITS_FOR_AGENTS_THAT_ARE_LONG_GONE {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real) {
+            Timing timing = real.timing();
+            return with(
+                    real,
+                    real.maxConcurrent(),
+                    new Timing(
+                            timing.healthWait(),
+                            timing.applyTimeout(),
+                            timing.offlineGracePeriod().multipliedBy(2)),
+                    real.failureThreshold(),
+                    real.windows(),
+                    real.gates());
+        }
+    },
+    COUNTS_SKIPPED_AGENTS_IN_THE_THRESHOLD {
+        @Override
+        Rollout rollout(Rollout real) {
+            return withCounts(
+                    real,
+                    counts ->
+                            counts.of(TargetStatus.SUCCEEDED) == 0
+                                    ? counts
+                                    : plus(
+                                            counts,
+                                            TargetStatus.SUCCEEDED,
+                                            counts.of(TargetStatus.SKIPPED)));
+        }
+    },
+    TRUSTS_A_WAVE_WITHOUT_SUCCESS {
+        @Override
+        Rollout rollout(Rollout real) {
+            return withCounts(
+                    real,
+                    counts ->
+                            plus(
+                                    counts,
+                                    TargetStatus.SUCCEEDED,
+                                    counts.total() > 0 && counts.eligible() == 0 ? 1 : 0));
+        }
+    },
+    COMPLETES_WHEN_ONLY_UNHEALTHY_AGENTS_FAILED {
+        @Override
+        Rollout rollout(Rollout real) {
+            return withCounts(real, counts -> new TargetCounts(counts.byStatus(), -counts.total()));
+        }
+    },
+    EXCUSES_EVERY_REJECTION_OF_AN_UNHEALTHY_AGENT {
+        @Override
+        Optional<RolloutChange> change(RolloutChange real) {
+            return Optional.of(
+                    real instanceof RolloutChange.UpdateTarget(var target)
+                                    && target.observations().before() == Observations.Before.UNWELL
+                            ? new RolloutChange.UpdateTarget(
+                                    target.with(
+                                            target.state(),
+                                            with(
+                                                    target.observations(),
+                                                    Observations.Before.REJECTING)))
+                            : real);
+        }
+    },
+    GIVES_NEW_AGENTS_THE_ACTIVE_REVISION {
+        @Override
+        public FirstConfig firstConfig(FleetHistory fleet) {
+            return FirstConfig.ASSIGNED;
+        }
+    },
+    KEEPS_THE_ROLLOUT_OF_A_DELETED_FLEET {
+        @Override
+        public Decision plan(FleetView view, Instant now) {
+            return RolloutPlanner.plan(view, now);
+        }
+    },
+    NEEDS_NO_APPROVAL {
+        @Override
+        Rollout rollout(Rollout real) {
+            return new Rollout(
+                    real.id(),
+                    real.change(),
+                    real.request(),
+                    real.policy(),
+                    real.annotations(),
+                    real.state(),
+                    real.waves().stream().map(PlantedMistake::withoutApproval).toList());
+        }
+    },
+    FORGETS_WHOSE_TURN_IS_OVER {
+        @Override
+        Candidate candidate(Candidate real) {
+            return new Candidate(
+                    real.agent(), real.hostName(), real.attributes(), Optional.empty());
+        }
+    },
+    OVERSLEEPS {
+        @Override
+        Optional<RolloutChange> change(RolloutChange real) {
+            return Optional.of(
+                    real instanceof RolloutChange.SetProgress set
+                            ? new RolloutChange.SetProgress(
+                                    set.expected(),
+                                    set.currentWave(),
+                                    set.wakeAt().map(at -> at.plusSeconds(60)),
+                                    set.annotations())
+                            : real);
+        }
+    },
+    LEAVES_TARGETS_OPEN {
+        @Override
+        Optional<RolloutChange> change(RolloutChange real) {
+            return real instanceof RolloutChange.EndTargets ? Optional.empty() : Optional.of(real);
+        }
+    },
+    /** Whoever does not answer has nothing against it. */
+    TAKES_SILENCE_FOR_CONSENT {
+        @Override
+        EngineEvent event(EngineEvent real, RolloutView view) {
+            return real instanceof EngineEvent.CheckAnswered answer
+                            && answer.reply() instanceof CheckReply.Trouble
+                    ? with(answer, answer.due(), new CheckReply.Measured(0, ""))
+                    : real;
+        }
+    },
+    COUNTS_AN_ANSWER_TWICE {
+        @Override
+        EngineEvent event(EngineEvent real, RolloutView view) {
+            return real instanceof EngineEvent.CheckAnswered answer
+                    ? view.rollout().waves().get(answer.wave()).checks().stream()
+                            .filter(check -> check.name().equals(answer.check()))
+                            .findFirst()
+                            .<EngineEvent>map(check -> with(answer, check.nextAt(), answer.reply()))
+                            .orElse(real)
+                    : real;
+        }
+    },
+    MISSES_THE_NEWS {
+        @Override
+        public boolean divides() {
+            return true;
+        }
+
+        @Override
+        public void hear(TargetWorkQueue workQueue, List<AgentId> news) {
+            workQueue.hear(news.stream().skip(1).toList());
+        }
+    },
+    OFFERS_NOTHING {
+        @Override
+        Decision decision(Decision real) {
+            return new Decision(
+                    real.changes().stream()
+                            .filter(change -> !(change instanceof Change.OfferConfig))
+                            .toList(),
+                    real.effects(),
+                    real.wakeAt(),
+                    real.reason());
+        }
+    };
+
+    PolicySnapshot policy(PolicySnapshot real) {
+        return real;
+    }
+
+    AgentView agent(AgentView real) {
+        return real;
+    }
+
+    Rollout rollout(Rollout real) {
+        return real;
+    }
+
+    Candidate candidate(Candidate real) {
+        return real;
+    }
+
+    Optional<RolloutChange> change(RolloutChange real) {
+        return Optional.of(real);
+    }
+
+    /**
+     * @param view that the decision stands on
+     */
+    EngineEvent event(EngineEvent real, RolloutView view) {
+        return real;
+    }
+
+    private static EngineEvent with(EngineEvent.CheckAnswered real, Instant due, CheckReply reply) {
+        return new EngineEvent.CheckAnswered(
+                real.wave(), real.check(), due, reply, real.before(), real.query());
+    }
+
+    Decision decision(Decision real) {
+        return new Decision(
+                real.changes().stream().map(this::change).toList(),
+                real.effects(),
+                real.wakeAt(),
+                real.reason());
+    }
+
+    private Change change(Change real) {
+        return real instanceof Change.OfRollout of
+                ? new Change.OfRollout(
+                        of.rollout(),
+                        of.readAt(),
+                        of.changes().stream().flatMap(each -> change(each).stream()).toList())
+                : real;
+    }
+
+    /** A rule has to find the mistake, not an agenda that knows better. */
+    @Override
+    public boolean divides() {
+        return false;
+    }
+
+    @Override
+    public Decision plan(FleetView view, Instant now) {
+        FleetView seen =
+                new FleetView(
+                        view.fleet(),
+                        view.kind(),
+                        view.goal(),
+                        view.candidates().stream().map(this::candidate).toList(),
+                        view.live(),
+                        view.plannedTarget(),
+                        view.nextId(),
+                        view.stopped());
+        return decision(Mind.super.plan(seen, now));
+    }
+
+    @Override
+    public Decision decide(RolloutView view, EngineEvent event, Instant now) {
+        RolloutView seen =
+                new RolloutView(
+                        rollout(view.rollout()),
+                        policy(view.policy()),
+                        view.targets().stream()
+                                .map(each ->
+                                        new TargetView(
+                                                each.target(), each.agent().map(this::agent)))
+                                .toList(),
+                        view.surroundings());
+        return decision(Mind.super.decide(seen, event(event, view), now));
+    }
+
+    private static PolicySnapshot with(
+            PolicySnapshot real,
+            int maxConcurrent,
+            Timing timing,
+            FailureThreshold threshold,
+            Windows windows,
+            Gates gates) {
+        return new PolicySnapshot(
+                real.source(),
+                real.waves(),
+                maxConcurrent,
+                timing,
+                threshold,
+                real.onFailure(),
+                windows,
+                gates);
+    }
+
+    private static AgentView with(AgentView real, Link link, Place place) {
+        return new AgentView(
+                real.id(),
+                real.fleet(),
+                link,
+                real.wanted(),
+                real.running(),
+                place,
+                real.updater(),
+                real.history());
+    }
+
+    private static Rollout.Wave withoutApproval(Rollout.Wave real) {
+        return new Rollout.Wave(
+                real.name(),
+                false,
+                real.status(),
+                real.approval(),
+                real.acknowledgedFailures(),
+                real.startedAt(),
+                real.finishedAt(),
+                real.counts(),
+                real.checks());
+    }
+
+    private static AgentView with(AgentView real, History history) {
+        return new AgentView(
+                real.id(),
+                real.fleet(),
+                real.link(),
+                real.wanted(),
+                real.running(),
+                real.place(),
+                real.updater(),
+                history);
+    }
+
+    private static Observations with(Observations real, Observations.Before before) {
+        return new Observations(
+                real.wasHealthy(),
+                real.isUnwell(),
+                real.relapses(),
+                before,
+                real.waitingSince(),
+                real.returningSince(),
+                real.asked(),
+                real.deferral());
+    }
+
+    private static TargetCounts plus(TargetCounts real, TargetStatus status, int targets) {
+        return real.plus(new TargetCounts(Map.of(status, targets), 0));
+    }
+
+    private static Rollout withCounts(Rollout real, UnaryOperator<TargetCounts> counts) {
+        return new Rollout(
+                real.id(),
+                real.change(),
+                real.request(),
+                real.policy(),
+                real.annotations(),
+                real.state(),
+                real.waves().stream()
+                        .map(wave ->
+                                new Rollout.Wave(
+                                        wave.name(),
+                                        wave.requireApproval(),
+                                        wave.status(),
+                                        wave.approval(),
+                                        wave.acknowledgedFailures(),
+                                        wave.startedAt(),
+                                        wave.finishedAt(),
+                                        counts.apply(wave.counts()),
+                                        wave.checks()))
+                        .toList());
+    }
+}

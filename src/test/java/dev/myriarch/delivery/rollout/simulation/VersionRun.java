@@ -1,0 +1,549 @@
+package dev.myriarch.delivery.rollout.simulation;
+
+import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
+
+import dev.myriarch.delivery.rollout.KeptRollout;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.SweptRollout;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.TestAgent;
+import dev.myriarch.delivery.rollout.controller.PagedTargetScan;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.ConfigGate;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.delivery.rollout.engine.ActionRules;
+import dev.myriarch.delivery.rollout.engine.RolloutDecider;
+import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.DisconnectCause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * One run of a fleet whose target version changes, with an {@link Outsider} that answers late,
+ * twice or never, and leaders that end while they wait for it. It decides with the real code.
+ */
+final class VersionRun {
+    static final Duration GRACE = Duration.ofMinutes(2);
+    private static final EngineEvent TICK = new EngineEvent.Tick();
+    private static final int ROUNDS = 50;
+    private static final int TROUBLES = 30;
+    private static final List<String> VERSIONS = List.of("0.149.0", "0.149.1", "0.150.0");
+    private static final int MOST_STEPS = 50_000;
+
+    private final long seed;
+    private final Mistake mistake;
+    private final Chance chance;
+    private final Schedule schedule = new Schedule(Instant.parse("2026-05-01T12:00:00Z"));
+    private final Map<AgentId, TestAgent> agents = new LinkedHashMap<>();
+    private final SequencedMap<RolloutId, KeptRollout> rollouts = new LinkedHashMap<>();
+    private final Outsider outsider;
+    private final List<Leader> leaders = new ArrayList<>();
+    private final PolicySnapshot policy;
+    private String target = "0.149.0";
+
+    /** The version that does not take the configuration in Git; empty for none. */
+    private String refuses = "";
+
+    /** Rollouts that nobody may start, until Git or a person says otherwise. */
+    private final Set<RolloutId> refused = new HashSet<>();
+
+    private boolean isPeace;
+
+    private int ids;
+
+    /** Mistakes that somebody could make, and that a run has to notice. */
+    enum Mistake {
+        NONE,
+        /** Updates for a rollout that was ended go on. */
+        FORGETS_TO_CANCEL,
+        /** A version begins although it does not take the configuration. */
+        IGNORES_THE_GATE,
+        /** Another leader asks for the same update under another name. */
+        RENAMES_UPDATES,
+        FORGETS_HOW_MANY_RUN
+    }
+
+    private VersionRun(long seed, Mistake mistake) {
+        this.seed = seed;
+        this.mistake = mistake;
+        chance = Chance.of(seed, 0);
+        outsider = new Outsider(this, Chance.of(seed, 1));
+        policy = policy();
+        for (int number = 0; number < chance.between(2, 8); number++) {
+            TestAgent agent = TestAgent.number(number, now()).version(target);
+            agents.put(agent.id(), agent);
+        }
+        leaders.add(new Leader());
+    }
+
+    /** Which rule was broken; empty when all held. */
+    static Optional<String> run(long seed, Mistake mistake) {
+        VersionRun run = new VersionRun(seed, mistake);
+        try {
+            run.play();
+            return Optional.empty();
+        } catch (BrokenRule e) {
+            return Optional.of("run %d: %s".formatted(seed, e.getMessage()));
+        }
+    }
+
+    private PolicySnapshot policy() {
+        PolicySnapshot usual = PolicySnapshot.builtIn(RolloutKind.VERSION, "UTC");
+        return new PolicySnapshot(
+                usual.source(),
+                usual.waves(),
+                chance.between(1, 4),
+                new PolicySnapshot.Timing(
+                        Duration.ofSeconds(30), Duration.ofMinutes(5), Duration.ofMinutes(10)),
+                new FailureThreshold(chance.between(1, 3), 0),
+                chance.percent(50) ? OnFailure.PAUSE : OnFailure.ROLLBACK,
+                usual.windows(),
+                usual.gates());
+    }
+
+    Instant now() {
+        return schedule.now();
+    }
+
+    void after(Duration time, Runnable what) {
+        schedule.after(time, what);
+    }
+
+    private void play() {
+        trouble(0);
+        pass();
+        while (schedule.done() < MOST_STEPS && schedule.step(Instant.MAX)) {
+            if (isPeace && isAtRest()) {
+                checkEnd();
+                return;
+            }
+        }
+        throw new BrokenRule("it never comes to rest: " + states());
+    }
+
+    private void trouble(int index) {
+        Chance own = Chance.of(seed, 100 + index);
+        if (index == TROUBLES) {
+            isPeace = true;
+            tidy();
+            return;
+        }
+        after(
+                own.upTo(own.percent(60) ? Duration.ofSeconds(40) : Duration.ofMinutes(12)),
+                () -> {
+                    happen(own);
+                    trouble(index + 1);
+                });
+    }
+
+    private void happen(Chance own) {
+        int kind = own.below(100);
+        if (kind < 20) {
+            target = own.oneOf(VERSIONS);
+        } else if (kind < 25) {
+            refuses = own.percent(50) ? own.oneOf(VERSIONS) : "";
+            refused.clear();
+        } else if (kind < 50) {
+            newest().ifPresent(
+                            rollout -> act(rollout, own.oneOf(List.of(OperatorAction.values()))));
+        } else if (kind < 70) {
+            AgentId agent = own.oneOf(List.copyOf(agents.keySet()));
+            change(agent, each -> each.offline(DisconnectCause.AGENT, now()));
+            after(
+                    own.upTo(Duration.ofMinutes(20)),
+                    () -> change(agent, each -> each.online(now())));
+        } else {
+            // The old leader may not know it yet, or may be gone with its calls.
+            Leader before = leaders.getLast();
+            leaders.add(new Leader());
+            if (own.percent(60)) {
+                before.isAlive = false;
+            } else {
+                after(own.upTo(Duration.ofSeconds(10)), () -> before.isAlive = false);
+            }
+        }
+    }
+
+    void change(AgentId agent, UnaryOperator<TestAgent> next) {
+        agents.computeIfPresent(agent, (_, each) -> next.apply(each));
+    }
+
+    /** Leaders look at everything every ten seconds. */
+    private void pass() {
+        List.copyOf(leaders).stream().filter(leader -> leader.isAlive).forEach(Leader::pass);
+        after(Duration.ofSeconds(10), this::pass);
+    }
+
+    /** An operator who lets everything go on until nothing is left to do. */
+    private void tidy() {
+        agents.replaceAll((_, agent) -> agent.view().link().online() ? agent : agent.online(now()));
+        newest().filter(each -> each.state().status() == RolloutStatus.PAUSED)
+                .ifPresent(each ->
+                        act(
+                                each,
+                                chance.percent(50) ? OperatorAction.RESUME : OperatorAction.ABORT));
+        newest().filter(each -> each.state().status() == RolloutStatus.FAILED)
+                .ifPresent(each -> act(each, OperatorAction.ABORT));
+        after(Duration.ofMinutes(7), this::tidy);
+    }
+
+    private boolean isAtRest() {
+        return !outsider.isBusy()
+                && live().isEmpty()
+                && RolloutPlanner.plan(fleet(false), now()).changes().stream()
+                        .allMatch(Change.RecordPlannedTarget.class::isInstance);
+    }
+
+    private Optional<Rollout> newest() {
+        return Optional.ofNullable(rollouts.lastEntry()).map(last -> last.getValue().rollout());
+    }
+
+    private Optional<KeptRollout> live() {
+        for (KeptRollout kept : rollouts.values()) {
+            if (kept.rollout().state().status().isLive()) {
+                return Optional.of(kept);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String states() {
+        return newest().map(Rollout::state) + " with the target " + target;
+    }
+
+    /** What a leader knows besides the database. */
+    private final class Leader {
+        private boolean isAlive = true;
+        private final Set<RolloutId> busy = new HashSet<>();
+        private final Map<RolloutId, PagedTargetScan> sweeps = new HashMap<>();
+
+        void pass() {
+            write(this, gated(RolloutPlanner.plan(fleet(true), now())));
+            live().ifPresent(kept -> advance(kept.rollout().id()));
+        }
+
+        private void advance(RolloutId id) {
+            for (int round = 0; round < ROUNDS; round++) {
+                if (seed % 2 == 0 ? tickWhole(id) : tickInParts(id)) {
+                    return;
+                }
+            }
+            throw new BrokenRule("it is due at once for ever: " + states());
+        }
+
+        private boolean tickWhole(RolloutId id) {
+            Decision decision = decide(view(id, TICK, busy.contains(id)), TICK);
+            write(this, decision);
+            return decision.wakeAt().filter(at -> !at.isAfter(now())).isEmpty();
+        }
+
+        private boolean tickInParts(RolloutId id) {
+            boolean isBusy = busy.contains(id);
+            PagedTargetScan.Store store =
+                    new SweptRollout(
+                            () ->
+                                    view(
+                                            Optional.ofNullable(rollouts.get(id)).orElseThrow(),
+                                            _ -> true,
+                                            isBusy),
+                            decision -> write(this, decision));
+            return sweeps.computeIfAbsent(id, _ -> new PagedTargetScan(2, VersionRun.this::now))
+                    .tick(store.view(List.of()), store)
+                    .isPresent();
+        }
+
+        /** What was decided may be old when the call begins, and then it is decided anew. */
+        private void ask(Effect.StartUpdates planned) {
+            if (!busy.contains(planned.rollout())) {
+                var event = new EngineEvent.ExecutorNeeded(planned.wave(), planned.updates());
+                Decision decision = decide(view(planned.rollout(), event, false), event);
+                write(
+                        decision,
+                        due -> call(mistake == Mistake.RENAMES_UPDATES ? renamed(due) : due));
+            }
+        }
+
+        void call(Effect.StartUpdates start) {
+            if (busy.add(start.rollout())) {
+                Instant calledAt = now();
+                outsider.take(
+                        start,
+                        answers -> {
+                            busy.remove(start.rollout());
+                            if (isAlive) {
+                                var event = new EngineEvent.ExecutorAnswered(calledAt, answers);
+                                write(this, decide(view(start.rollout(), event, false), event));
+                            }
+                        });
+            }
+        }
+    }
+
+    /** As the planner of versions does it. */
+    private Decision gated(Decision plan) {
+        if (mistake == Mistake.IGNORES_THE_GATE) {
+            return plan;
+        }
+        for (Change change : plan.changes()) {
+            if (change instanceof Change.Create create) {
+                return ConfigGate.begin(plan, create, fit(create.rollout()), now());
+            }
+        }
+        return live().map(KeptRollout::rollout)
+                .filter(rollout -> plan.changes().isEmpty())
+                .filter(rollout -> rollout.state().status() == RolloutStatus.PAUSED)
+                .filter(ConfigGate::isHeld)
+                .flatMap(rollout -> ConfigGate.again(rollout, fit(rollout), now()))
+                .map(change -> new Decision(List.of(change), List.of(), Optional.empty(), ""))
+                .orElse(plan);
+    }
+
+    private ConfigGate.Fit fit(Rollout rollout) {
+        return new ConfigGate.Fit(
+                rollout.change().to().equals(refuses) ? List.of("receiver x is gone") : List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private Decision decide(RolloutView view, EngineEvent event) {
+        RolloutView seen =
+                mistake == Mistake.FORGETS_HOW_MANY_RUN
+                        ? new RolloutView(
+                                view.rollout(),
+                                PolicySnapshot.builtIn(RolloutKind.VERSION, "UTC"),
+                                view.targets(),
+                                view.surroundings())
+                        : view;
+        return RolloutDecider.decide(seen, event, now());
+    }
+
+    private void act(Rollout rollout, OperatorAction action) {
+        EngineEvent.Requested request =
+                new EngineEvent.Requested(
+                        action, new Person("user:ada", Optional.empty()), "because");
+        RolloutView view = view(rollout.id(), request, false);
+        if (ActionRules.refusal(view, request).isEmpty()) {
+            refused.remove(rollout.id());
+            boolean isBackAgain =
+                    action == OperatorAction.ROLLBACK
+                            && view.targets().stream()
+                                    .anyMatch(each ->
+                                            each.target()
+                                                    .observations()
+                                                    .returningSince()
+                                                    .isPresent());
+            if (action == OperatorAction.RETRY_FAILED || isBackAgain) {
+                outsider.allowAnother(rollout.id());
+            }
+            write(leaders.getLast(), decide(view, request));
+        }
+    }
+
+    private FleetView fleet(boolean isNew) {
+        Value.Mapping annotations = Value.ofTexts(Map.of("executor", "webhook"));
+        return new FleetView(
+                TestAgent.FLEET,
+                RolloutKind.VERSION,
+                Optional.of(
+                        new FleetView.Goal(
+                                "",
+                                target,
+                                RolloutOrigin.GITOPS,
+                                "gitops",
+                                "",
+                                policy,
+                                annotations)),
+                agents.values().stream()
+                        .map(agent ->
+                                new FleetView.Candidate(
+                                        agent.view(),
+                                        "host-" + agent.id(),
+                                        Map.of(),
+                                        latest(agent.id())))
+                        .toList(),
+                live().map(kept -> view(kept, target -> target.state().status().isOpen(), false)),
+                isNew ? Optional.empty() : Optional.of(target),
+                new RolloutId(new UUID(seed, ++ids)));
+    }
+
+    private Optional<LatestTarget> latest(AgentId agent) {
+        for (KeptRollout kept : rollouts.sequencedValues().reversed()) {
+            RolloutTarget found = kept.targets().get(agent);
+            if (found != null) {
+                return Optional.of(
+                        new LatestTarget(
+                                kept.rollout().id(), kept.rollout().state().status(), found));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private RolloutView view(RolloutId id, EngineEvent event, boolean isBusy) {
+        KeptRollout kept = Optional.ofNullable(rollouts.get(id)).orElseThrow();
+        if (event instanceof EngineEvent.ExecutorAnswered answered) {
+            return view(kept, each -> answered.agents().contains(each.agent()), isBusy);
+        }
+        RolloutView.Needed needed = RolloutView.needed(kept.rollout(), event);
+        return view(kept, each -> needed.statuses().contains(each.state().status()), isBusy);
+    }
+
+    private RolloutView view(KeptRollout kept, Predicate<RolloutTarget> needed, boolean isBusy) {
+        boolean isReplaced =
+                newest().filter(each -> !each.id().equals(kept.rollout().id())).isPresent();
+        return new RolloutView(
+                kept.rollout(),
+                policy,
+                kept.targets().values().stream()
+                        .filter(needed)
+                        .map(each ->
+                                new TargetView(
+                                        each,
+                                        Optional.ofNullable(agents.get(each.agent()))
+                                                .map(TestAgent::view)))
+                        .toList(),
+                new RolloutView.Surroundings(GRACE, true, false, isBusy, isReplaced));
+    }
+
+    private void write(Leader leader, Decision decision) {
+        write(decision, leader::ask);
+    }
+
+    private void write(Decision decision, Consumer<Effect.StartUpdates> start) {
+        Map<RolloutId, KeptRollout> written =
+                new TreeMap<>((one, other) -> one.uuid().compareTo(other.uuid()));
+        for (Change change : decision.changes()) {
+            switch (change) {
+                case Change.Create create -> {
+                    unless(
+                            live().filter(kept -> !written.containsKey(kept.rollout().id()))
+                                    .isEmpty(),
+                            "a second rollout begins");
+                    written.put(create.rollout().id(), KeptRollout.of(create));
+                    if (create.rollout().change().to().equals(refuses)) {
+                        refused.add(create.rollout().id());
+                    }
+                }
+                case Change.OfRollout of -> {
+                    KeptRollout before =
+                            Optional.ofNullable(written.get(of.rollout()))
+                                    .or(() -> Optional.ofNullable(rollouts.get(of.rollout())))
+                                    .orElseThrow();
+                    KeptRollout after = before.after(of, now()).orElseThrow();
+                    check(before, after);
+                    written.put(of.rollout(), after);
+                }
+                case Change.OfferConfig _ ->
+                        throw new BrokenRule("a rollout of a version offers a configuration");
+                case Change.RecordPlannedTarget _ -> {}
+            }
+        }
+        rollouts.putAll(written);
+        for (Effect effect : decision.effects()) {
+            switch (effect) {
+                case Effect.StartUpdates updates -> {
+                    unless(
+                            !refused.contains(updates.rollout()),
+                            "a version begins that does not take the configuration");
+                    start.accept(updates);
+                }
+                case Effect.CancelUpdates cancel -> {
+                    if (mistake != Mistake.FORGETS_TO_CANCEL) {
+                        outsider.cancel(cancel);
+                    }
+                }
+                case Effect.Notify _, Effect.PushConfig _, Effect.AskCheck _ -> {}
+            }
+        }
+    }
+
+    private Effect.StartUpdates renamed(Effect.StartUpdates start) {
+        return new Effect.StartUpdates(
+                start.rollout(),
+                start.wave(),
+                start.updates().stream()
+                        .map(each ->
+                                new Effect.Update(
+                                        each.agent(),
+                                        each.version(),
+                                        each.attempt() + leaders.size()))
+                        .toList());
+    }
+
+    private void check(KeptRollout before, KeptRollout after) {
+        int running = after.rollout().counts().inProgress();
+        unless(
+                running <= policy.maxConcurrent()
+                        || running <= before.rollout().counts().inProgress()
+                        || after.rollout().state().status() != RolloutStatus.RUNNING,
+                "%d agents change and %d may",
+                running,
+                policy.maxConcurrent());
+        after.targets()
+                .forEach((agent, target) -> {
+                    TargetStatus was =
+                            Optional.ofNullable(before.targets().get(agent))
+                                    .map(each -> each.state().status())
+                                    .orElse(TargetStatus.PENDING);
+                    if (target.state().status() == TargetStatus.SUCCEEDED
+                            && !was.equals(TargetStatus.SUCCEEDED)) {
+                        String runs =
+                                Optional.ofNullable(agents.get(agent))
+                                        .orElseThrow()
+                                        .view()
+                                        .running()
+                                        .version();
+                        unless(runs.equals(target.refs().to()), "a target succeeds with %s", runs);
+                    }
+                });
+    }
+
+    /** Nobody was forgotten, and nothing goes on that nobody wants. */
+    private void checkEnd() {
+        outsider.checkEnd(rollouts);
+        for (TestAgent agent : agents.values()) {
+            boolean hasIt = agent.view().running().version().equals(target);
+            boolean isStopped =
+                    latest(agent.id())
+                            .filter(latest -> latest.target().refs().to().equals(target))
+                            .filter(latest ->
+                                    switch (latest.target().state().status()) {
+                                        case FAILED, ROLLED_BACK, CANCELLED, SKIPPED -> true;
+                                        default -> false;
+                                    })
+                            .isPresent();
+            unless(hasIt || isStopped, "%s was forgotten", agent.id());
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.myriarch.distribution.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.distribution.release.Release.Change;
+import dev.myriarch.distribution.release.Release.ChangeKind;
+import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.testing.Samples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ChangelogTest {
+    private static final String CHANGELOG =
+            """
+            <!-- next version -->
+
+            ## v1.66.0/v0.160.0
+
+            ### 🛑 Breaking changes 🛑
+
+            - `receiver/filelog`: Refuse empty paths (#12, #345)
+              Name a file.
+
+              ```yaml
+              include: [/var/log/a]
+              ```
+
+            - exporter/otlp: Without quotes (see below)
+            - Nobody is named (#7)
+
+            ### 🚩Deprecations 🚩
+
+            - `receiver/kafka`, `exporter/kafka`: `brokers` goes away (#8)
+
+            ### 🧰 Bug fixes 🧰
+
+            - `receiver/filelog`: Nothing that breaks (#9)
+
+            <!-- previous-version -->
+
+            ## v0.159.1
+
+            ## v0.159.0
+
+            - `all`: An entry whose heading was lost (#10)
+            """;
+
+    private static Changelog.Section section(Changelog changelog, String version) {
+        return changelog.of(SemanticVersion.parseStrict(version).orElseThrow()).orElseThrow();
+    }
+
+    @Test
+    void entriesHaveTheirComponentTextAndNumbers() {
+        Changelog.Section section = section(Changelog.read(CHANGELOG, "owner/name"), "0.160.0");
+        assertThat(section.isWhole()).isTrue();
+        assertThat(section.changes())
+                .containsExactly(
+                        new Change(
+                                ChangeKind.BREAKING,
+                                "receiver/filelog",
+                                """
+                                Refuse empty paths
+                                Name a file.
+
+                                ```yaml
+                                include: [/var/log/a]
+                                ```\
+                                """,
+                                List.of(12, 345),
+                                "owner/name"),
+                        new Change(
+                                ChangeKind.BREAKING,
+                                "exporter/otlp",
+                                "Without quotes (see below)",
+                                List.of(),
+                                "owner/name"),
+                        new Change(
+                                ChangeKind.BREAKING,
+                                "all",
+                                "Nobody is named",
+                                List.of(7),
+                                "owner/name"),
+                        new Change(
+                                ChangeKind.DEPRECATION,
+                                "receiver/kafka, exporter/kafka",
+                                "`brokers` goes away",
+                                List.of(8),
+                                "owner/name"));
+    }
+
+    @Test
+    void aLostHeadingIsNoticed() {
+        Changelog changelog = Changelog.read(CHANGELOG, "owner/name");
+        assertThat(section(changelog, "0.159.0").isWhole()).isFalse();
+        assertThat(section(changelog, "0.159.1")).isEqualTo(new Changelog.Section(List.of(), true));
+        assertThat(changelog.of(SemanticVersion.parseStrict("0.158.0").orElseThrow())).isEmpty();
+    }
+
+    /** Counted by hand with {@code grep} over the files. */
+    @Test
+    void realChangelogsAreReadWhole() throws IOException {
+        Path folder = Samples.folder("releases", getClass());
+        Changelog core = read(folder, "collector-CHANGELOG.md");
+        Changelog contrib = read(folder, "contrib-CHANGELOG.md");
+
+        assertThat(section(core, "0.159.0").changes()).isEmpty();
+        assertThat(section(core, "0.144.0").changes())
+                .extracting(Change::component)
+                .contains("exporter/otlp_grpc", "exporter/otlp_http");
+        assertThat(section(contrib, "0.163.0").changes())
+                .extracting(Change::component)
+                .containsExactly("cmd/opampsupervisor", "connector/failover", "exporter/signalfx");
+        assertThat(section(contrib, "0.158.0").changes())
+                .filteredOn(change -> change.kind() == ChangeKind.BREAKING)
+                .extracting(Change::component)
+                .containsExactly(
+                        "cmd/opampsupervisor",
+                        "receiver/icmpcheckreceiver",
+                        "receiver/oracledb",
+                        "receiver/postgresql");
+        for (int minor = 120; minor < 160; minor++) {
+            assertThat(section(core, "0." + minor + ".0").isWhole()).isTrue();
+        }
+    }
+
+    private static Changelog read(Path folder, String file) throws IOException {
+        return Changelog.read(Files.readString(folder.resolve(file)), "owner/name");
+    }
+}

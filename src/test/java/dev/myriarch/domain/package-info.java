@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.domain;
-
-import org.jspecify.annotations.NullMarked;

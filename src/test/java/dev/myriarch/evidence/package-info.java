@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.evidence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.files;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.gitops.git;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.gitops.io;
-
-import org.jspecify.annotations.NullMarked;

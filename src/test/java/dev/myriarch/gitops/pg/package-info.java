@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.gitops.pg;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.json;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package dev.myriarch.lib.redaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.base.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class CommonSectionsTest {
+    private static final String CONFIG =
+            """
+            receivers:
+              otlp: {endpoint: "localhost:4317"}
+            processors:
+              note: |+
+                text
+
+            exporters:
+              otlp:
+                password: hunter2
+            service:
+              id: one
+            """;
+    private static final List<String> PIECES =
+            List.of(
+                    "\"",
+                    "'",
+                    "[",
+                    "]",
+                    "{",
+                    "}",
+                    "\n",
+                    "\r",
+                    " ",
+                    "\t",
+                    "# ",
+                    "&a ",
+                    "*a",
+                    "|",
+                    ": ",
+                    "? ",
+                    "- ",
+                    "\n---\n",
+                    "\n...\n",
+                    "\u2028",
+                    "\uFEFF",
+                    "\nreceivers:",
+                    "\nservice: ",
+                    "\nconnectors: ",
+                    "\n<<: ",
+                    "!!str ",
+                    "password: ");
+
+    private final SecretRedactor redactor = SecretRedactor.withoutHashes();
+    private final CommonSections sections = new CommonSections();
+
+    @Test
+    void ofTheNextAgentOnlyItsOwnSectionsAndThoseWithSecretsAreRead() {
+        assertThat(sections.read(CONFIG, redactor::redactTree)).isPresent();
+        List<String> read = new ArrayList<>();
+
+        Optional<Value> next =
+                sections.read(
+                        CONFIG.replace("one", "two"),
+                        tree -> {
+                            read.addAll(((Value.Mapping) tree).entries().keySet());
+                            return redactor.redactTree(tree);
+                        });
+
+        assertThat(read).containsExactly("exporters", "service");
+        assertThat(next.orElseThrow().toString()).contains("two", "4317").doesNotContain("hunter2");
+    }
+
+    @Test
+    void whatIsReadInSectionsIsWhatIsReadAsAWhole() {
+        Random random = new Random(1);
+        int divided = 0;
+        for (int round = 0; round < 10_000; round++) {
+            StringBuilder changed = new StringBuilder(CONFIG);
+            for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {
+                changed.insert(
+                        random.nextInt(changed.length() + 1),
+                        PIECES.get(random.nextInt(PIECES.size())));
+            }
+            String text = changed.toString();
+            Optional<Value> read = sections.read(text, redactor::redactTree);
+            if (read.isPresent()) {
+                divided++;
+                assertThat(read)
+                        .as("%s", text)
+                        .isEqualTo(ConfigText.parse(text).map(redactor::redactTree));
+            }
+        }
+        assertThat(divided).isGreaterThan(500);
+    }
+}

@@ -1,5 +1,0 @@
-/** Live events. */
-@NullMarked
-package dev.myriarch.live;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.metrics;
-
-import org.jspecify.annotations.NullMarked;

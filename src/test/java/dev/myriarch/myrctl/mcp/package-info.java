@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.myrctl.mcp;
-
-import org.jspecify.annotations.NullMarked;

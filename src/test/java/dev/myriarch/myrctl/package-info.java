@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.myrctl;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,170 @@
+package dev.myriarch.myrctl.repo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.myrctl.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Configurations of hosts become a repository that renders them again. */
+final class ImportCommandTest {
+    private static final String WEB =
+            """
+            # The web servers.
+            receivers:
+              otlp:
+                protocols:
+                  grpc:
+                    endpoint: 0.0.0.0:4317   # other hosts send here, too
+              file_log/nginx:
+                # Rotated every night.
+                include: [/var/log/nginx/access.log]
+                operators:
+                  - type: regex_parser
+                    regex: '^\\[(?P<time>[^\\]]+)\\] [[ ]+(?P<rest>.*)$'
+            processors:
+              resource:
+                attributes:
+                  - {key: deployment.environment, value: production, action: upsert}
+                  - {key: team, value: web, action: upsert}
+              batch:
+            exporters:
+              otlp_grpc:
+                endpoint: gateway.example.com:4317
+                headers: {api-key: plain-secret}
+            service:
+              pipelines:
+                traces: {receivers: [otlp], processors: [resource, batch], exporters: [otlp_grpc]}
+                logs:
+                  receivers: [otlp, file_log/nginx]
+                  processors: [resource, batch]
+                  exporters: [otlp_grpc]
+            """;
+
+    @TempDir private Path folder;
+
+    @Test
+    void similarConfigurationsShareABlueprintAndRenderToWhatTheyWere() throws IOException {
+        CommandRun.write(folder, "web.yaml", WEB);
+        CommandRun.write(
+                folder,
+                "staging.yaml",
+                WEB.replace("web servers", "machines for trials")
+                        .replace("value: production", "value: staging")
+                        .replace("gateway.example.com", "gateway.staging.example.com"));
+        CommandRun.write(folder, "db.yaml", database());
+
+        CommandRun run = CommandRun.in(folder, "import", "web.yaml", "staging.yaml", "db.yaml");
+
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(0);
+        assertThat(
+                        run.out()
+                                .lines()
+                                .filter(line -> line.endsWith("renders the same configuration")))
+                .hasSize(3);
+        assertThat(run.err())
+                .contains("web.yaml: exporters::otlp_grpc::headers::api-key holds a secret");
+        String blueprint = read("gitops/blueprints/collector.yaml");
+        assertThat(blueprint)
+                .contains("endpoint: 0.0.0.0:4317 # other hosts send here, too")
+                .contains("# Rotated every night.")
+                .contains("value: \"[[ .params.resourceTeam ]]\"")
+                .contains("name: file-log-nginx")
+                .doesNotContain("# The web servers.");
+        assertThat(read("gitops/fleets/web.yaml"))
+                .startsWith("# The web servers.\n")
+                .doesNotContain("parameters:");
+        assertThat(read("gitops/fleets/staging.yaml"))
+                .endsWith(
+                        """
+                          parameters:
+                            resourceDeploymentEnvironment: staging
+                            otlpGrpcEndpoint: gateway.staging.example.com:4317
+                        """);
+        assertThat(read("gitops/fleets/db.yaml"))
+                .contains("resourceTeam: db")
+                .contains("fileLogNginx: false");
+
+        assertThat(CommandRun.in(folder, "validate", "--strict").transcript())
+                .startsWith("exit code 0");
+        assertThat(CommandRun.in(folder, "fmt", "--check").transcript()).startsWith("exit code 0");
+    }
+
+    /** Without the log of the web server. */
+    private static String database() {
+        String text =
+                WEB.replace("value: web", "value: db").replace("[otlp, file_log/nginx]", "[otlp]");
+        return text.substring(0, text.indexOf("  file_log/nginx:"))
+                + text.substring(text.indexOf("processors:"));
+    }
+
+    @Test
+    void configurationsWithLittleInCommonGetBlueprintsOfTheirOwn() throws IOException {
+        CommandRun.write(folder, "web/config.yaml", WEB);
+        CommandRun.write(
+                folder,
+                "gateway/config.yaml",
+                """
+                receivers: {nop: }
+                exporters: {debug: {}}
+                service: {pipelines: {metrics: {receivers: [nop], exporters: [debug]}}}
+                """);
+
+        CommandRun run = CommandRun.in(folder, "import", "web/config.yaml", "gateway/config.yaml");
+
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(0);
+        assertThat(read("gitops/blueprints/web.yaml")).startsWith("# The web servers.\n");
+        assertThat(read("gitops/blueprints/gateway.yaml")).doesNotContain("parameters:");
+    }
+
+    @Test
+    void nothingIsOverwrittenAndWhatIsNoConfigurationIsRefused() {
+        CommandRun.write(folder, "web.yaml", WEB);
+        CommandRun.write(folder, "list.yaml", "[1]");
+        CommandRun.write(folder, "broken.yaml", "a: [");
+
+        assertThat(CommandRun.in(folder, "import", "web.yaml").exitCode()).isEqualTo(0);
+        CommandRun again = CommandRun.in(folder, "import", "web.yaml");
+        assertThat(again.exitCode()).isEqualTo(1);
+        assertThat(again.err())
+                .isEqualTo(
+                        "myrctl: gitops/blueprints/web.yaml already exists; nothing was written\n");
+        assertThat(CommandRun.in(folder, "import", "list.yaml").err())
+                .isEqualTo(
+                        "myrctl: list.yaml:1:1: a collector configuration must be a single map of sections\n");
+        assertThat(CommandRun.in(folder, "import", "broken.yaml").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void whatACollectorWouldRefuseIsSaid() {
+        CommandRun.write(folder, "web.yaml", WEB.replace("[otlp]", "[otpl]"));
+
+        CommandRun run = CommandRun.in(folder, "import", "web.yaml");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out()).contains("web.yaml: a collector would refuse it: ").contains("otpl");
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(folder.resolve(file));
+    }
+
+    @Test
+    void writesADefaultPolicyWithWavesUnlessTheRepositoryHasOne() throws IOException {
+        CommandRun.write(folder, "web.yaml", WEB);
+        CommandRun.write(folder, "db.yaml", database());
+        assertThat(CommandRun.in(folder, "import", "web.yaml").exitCode()).isZero();
+        assertThat(read("gitops/policies/default.yaml"))
+                .contains("{name: canary, count: 1}", "joining: waves");
+
+        Path policy = folder.resolve("gitops/policies/default.yaml");
+        Files.move(policy, policy.resolveSibling("ours.yaml"));
+        CommandRun second = CommandRun.in(folder, "import", "db.yaml");
+
+        assertThat(second.exitCode()).as(second.transcript()).isZero();
+        assertThat(policy).doesNotExist();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.myriarch.myrctl.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.json.Json;
+import java.util.Collections;
+import org.junit.jupiter.api.Test;
+
+/** Plans that are longer than a comment on GitHub may be. */
+final class PlanCommentTest {
+    @Test
+    void neitherManyWarningsNorALongDiffHideWhoChanges() {
+        String issue =
+                "{\"severity\":\"warning\",\"line\":1,\"message\":\"%s\"}"
+                        .formatted("w".repeat(200));
+        String plan =
+                """
+                {"valid": true, "agents": 9, "changed": 9, "issues": [%s], "fleets": [
+                  {"name": "long", "agents": 5, "changed": 5, "changes": [{"agents": 5, "diff": "%s"}]},
+                  {"name": "short", "agents": 4, "changed": 4, "changes": [{"agents": 4, "diff": "+b"}]}]}
+                """
+                        .formatted(
+                                String.join(",", Collections.nCopies(400, issue)),
+                                "+a\\n".repeat(25_000));
+
+        String comment = PlanFormatter.markdown(Json.read(plan), true);
+
+        assertThat(comment.length()).isLessThan(65_536);
+        assertThat(comment)
+                .contains("more warnings", "long: 5 of 5", "too long", "short: 4 of 4", "+b");
+    }
+
+    @Test
+    void changeWithoutRolloutIsAWarningThatNamesTheField() {
+        String plan =
+                """
+                {"valid": true, "agents": 43, "changed": 43, "fleets": [
+                  {"name": "gateways", "agents": 39, "changed": 39, "atOnce": 39},
+                  {"name": "hosts", "agents": 4, "changed": 4, "atOnce": 0}]}
+                """;
+
+        assertThat(
+                        PlanFormatter.text(Json.read(plan), false)
+                                .lines()
+                                .filter(line -> line.startsWith("! ")))
+                .singleElement()
+                .asString()
+                .contains("39 agents of gateways would change without a rollout", "joining: waves");
+        assertThat(PlanFormatter.markdown(Json.read(plan), false)).containsOnlyOnce("⚠️");
+    }
+}

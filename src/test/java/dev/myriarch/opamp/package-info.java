@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.opamp;
-
-import org.jspecify.annotations.NullMarked;

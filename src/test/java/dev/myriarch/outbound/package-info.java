@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.outbound;
-
-import org.jspecify.annotations.NullMarked;

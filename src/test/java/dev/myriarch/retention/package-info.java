@@ -1,5 +1,0 @@
-/** Tests of housekeeping. */
-@NullMarked
-package dev.myriarch.retention;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the SQL that removes old data. */
-@NullMarked
-package dev.myriarch.retention.pg;
-
-import org.jspecify.annotations.NullMarked;

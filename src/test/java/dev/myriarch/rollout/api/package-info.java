@@ -1,5 +1,0 @@
-/** Tests of the API of rollouts. */
-@NullMarked
-package dev.myriarch.rollout.api;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decisions about rollouts, without any I/O. */
-@NullMarked
-package dev.myriarch.rollout;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the SQL of rollouts. */
-@NullMarked
-package dev.myriarch.rollout.pg;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.sigstore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.sim.agent;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.sim;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.system;
-
-import org.jspecify.annotations.NullMarked;

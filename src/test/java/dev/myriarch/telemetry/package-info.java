@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.telemetry;
-
-import org.jspecify.annotations.NullMarked;

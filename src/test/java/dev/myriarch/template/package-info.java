@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.template;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.updater.host;
-
-import org.jspecify.annotations.NullMarked;

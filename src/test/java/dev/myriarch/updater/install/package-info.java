@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.updater.install;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.myriarch.yaml;
-
-import org.jspecify.annotations.NullMarked;
