@@ -159,7 +159,7 @@ final class DocumentReader {
             throw new DocumentException(where, "must be a mapping");
         }
 
-        /** Package dev.myriarch.alias serves what has x-alias-of; nothing is generated for it. */
+        /** Package app.alias serves what has x-alias-of; nothing is generated for it. */
         boolean isAlias() {
             boolean alias = optionalText("x-alias-of").isPresent();
             if (alias && deprecatedSince(this).isEmpty()) {

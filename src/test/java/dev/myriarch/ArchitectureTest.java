@@ -1,5 +1,6 @@
 package dev.myriarch;
 
+import static dev.myriarch.Layers.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -16,15 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /** Holds the layout of docs/develop/architecture.md against the classes. */
 class ArchitectureTest {
-    /** May use everything: they put the parts together. */
-    private static final Set<String> COMPOSITION_ROOTS = Set.of("app");
-
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
                     .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -36,6 +36,55 @@ class ArchitectureTest {
                             Collectors.toMap(
                                     Rule::name, rule -> rule, (one, _) -> one, TreeMap::new));
 
+    /** For each package of the product, the other packages that its classes use. */
+    private static final Map<String, Set<String>> USES = uses();
+
+    @Test
+    void topLevelHasOnlyLayersAndPrograms() {
+        Set<String> expected = new TreeSet<>(Layers.LAYERS);
+        expected.addAll(Layers.PROGRAMS);
+
+        assertThat(USES.keySet().stream().map(Layers::topLevel).distinct())
+                .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void layersUseOnlyLowerLayers() {
+        assertThat(
+                        internalEdges((from, to) -> {
+                            String upper = Layers.topLevel(from);
+                            String lower = Layers.topLevel(to);
+                            return !upper.equals(lower) && Layers.rank(upper) <= Layers.rank(lower);
+                        }))
+                .as("only myriarchd dev may use another program, to run a simulated fleet")
+                .allMatch(edge -> edge.matches("app\\.dev uses sim(\\..*)?"));
+    }
+
+    @Test
+    void partsUseOnlyLowerPartsOfTheirPackage() {
+        assertThat(
+                        internalEdges((from, to) -> {
+                            List<String> order = Layers.PARTS.get(Layers.owner(from));
+                            return order != null
+                                    && Layers.owner(from).equals(Layers.owner(to))
+                                    && order.indexOf(Layers.part(from))
+                                            < order.indexOf(Layers.part(to));
+                        }))
+                .isEmpty();
+    }
+
+    @Test
+    void orderOfASplitPackageListsAllOfItsParts() {
+        Layers.PARTS.forEach((owner, order) ->
+                assertThat(
+                                USES.keySet().stream()
+                                        .filter(name -> Layers.owner(name).equals(owner))
+                                        .map(Layers::part)
+                                        .distinct())
+                        .as(owner)
+                        .containsExactlyInAnyOrderElementsOf(order));
+    }
+
     @Test
     void everyPackageUsesOnlyWhatTheTableAllows() {
         Set<String> violations = new TreeSet<>();
@@ -45,7 +94,7 @@ class ArchitectureTest {
                 continue;
             }
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                String target = dependency.getTargetClass().getBaseComponentType().getPackageName();
+                String target = packageOf(dependency);
                 if (!allowed(rule.get(), target)) {
                     violations.add(rule.get().name() + " uses " + target + ": " + type.getName());
                 }
@@ -55,40 +104,38 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyPackageHasARuleOrIsACompositionRoot() {
-        Set<String> unknown = new TreeSet<>();
-        for (JavaClass type : CLASSES) {
-            String name = shortName(type.getPackageName());
-            if (ruleOf(type.getPackageName()).isEmpty() && !isCompositionRoot(name)) {
-                unknown.add(type.getPackageName());
-            }
-        }
-        assertThat(unknown).isEmpty();
+    void everyPackageOutsideOfAppHasARule() {
+        assertThat(USES.keySet())
+                .filteredOn(name -> ruleOf(name).isEmpty())
+                .allMatch(name -> Layers.topLevel(name).equals("app"));
     }
 
     @Test
     void everyRuleOfTheTableMatchesAPackageWithClasses() {
         Set<String> used = new TreeSet<>();
-        CLASSES.forEach(type -> ruleOf(type.getPackageName()).ifPresent(r -> used.add(r.name())));
+        USES.keySet().forEach(name -> ruleOf(name).ifPresent(rule -> used.add(rule.name())));
         assertThat(used).isEqualTo(RULES.keySet());
     }
 
     @Test
     void edgesNameKnownPackagesAndGiveAReason() {
+        Set<String> known = new TreeSet<>(RULES.keySet());
+        USES.keySet().forEach(name -> known.add(shortName(name)));
         for (Rule rule : RULES.values()) {
-            rule.mayUse()
-                    .forEach((target, reason) -> {
-                        assertThat(RULES).as(rule.name()).containsKey(target);
-                        assertThat(reason).as(rule.name() + " → " + target).isNotBlank();
-                    });
+            assertThat(rule.mayUse().keySet()).as(rule.name()).isSubsetOf(known);
+            assertThat(rule.mayUse().values()).as(rule.name()).noneMatch(String::isBlank);
         }
     }
 
     @Test
     void packagesHaveNoCycles() {
-        for (String start : RULES.keySet()) {
-            assertThat(reachable(start)).as("reachable from %s", start).doesNotContain(start);
-        }
+        assertThat(inCycles(Layers::shortName)).isEmpty();
+    }
+
+    /** Counts {@code agent} and {@code agent.api} as one, so that no handler points upward. */
+    @Test
+    void capabilitiesHaveNoCycles() {
+        assertThat(inCycles(Layers::owner)).isEmpty();
     }
 
     @Test
@@ -124,14 +171,14 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         "outbound.Outbound",
                         // Asks its own server.
-                        "app.HealthCheck",
+                        "app.cli.HealthCheck",
                         // Runs on the machine of its user.
-                        "myrctl.remote.Server",
+                        "myrctl.remote.RestClient",
                         // For programs that are agents: the updater and the simulator.
-                        "http.Dialer",
+                        "http.client.Dialer",
                         "sim.AgentCounts",
                         "sim.Downloads",
-                        "sim.HttpDialer",
+                        "sim.connection.HttpDialer",
                         "sim.torture.RawPeer");
     }
 
@@ -161,17 +208,16 @@ class ArchitectureTest {
                         Set.of(
                                 "agent.AgentEventType",
                                 "agent.pg.AgentStorePg",
-                                "opamp.ConnectionEvents"),
+                                "opamp.session.ConnectionEvents"),
                         "audit.AuditEvent",
                         Set.of("audit.AuditAction", "audit.pg.AuditReaderPg"));
         Map<String, Set<String>> found = new TreeMap<>();
         for (JavaClass type : CLASSES) {
             type.getConstructorCallsFromSelf()
                     .forEach(call -> {
+                        String target = call.getTargetOwner().getName();
                         String made =
-                                call.getTargetOwner()
-                                        .getName()
-                                        .replace(PackageTable.ROOT + ".", "");
+                                target.startsWith(PackageTable.ROOT) ? shortName(target) : target;
                         if (makers.containsKey(made)) {
                             found.computeIfAbsent(made, _ -> new TreeSet<>())
                                     .add(shortName(type.getName()));
@@ -195,7 +241,8 @@ class ArchitectureTest {
         }
         // Git shows and checks what it declares itself.
         assertThat(readers)
-                .containsExactlyInAnyOrder("gitops", "gitops.api", "version", "version.api");
+                .containsExactlyInAnyOrder(
+                        "gitops.model", "gitops.validate", "gitops.api", "version", "version.api");
     }
 
     @Test
@@ -222,10 +269,15 @@ class ArchitectureTest {
                     || target.startsWith("org.jspecify")
                     || rule.libraries().stream().anyMatch(target::startsWith);
         }
-        Optional<Rule> targetRule = ruleOf(target);
-        return targetRule.isPresent()
-                && (targetRule.get().name().equals(rule.name())
-                        || rule.mayUse().containsKey(targetRule.get().name()));
+        String owner = Layers.owner(target);
+        boolean isOutsider = !rule.name().split("[.]")[0].equals(owner);
+        if (isOutsider && Layers.PARTS.containsKey(owner)) {
+            return rule.mayUse().containsKey(shortName(target));
+        }
+        return ruleOf(target)
+                .map(Rule::name)
+                .filter(name -> name.equals(rule.name()) || rule.mayUse().containsKey(name))
+                .isPresent();
     }
 
     /** The rule of the package, or of the nearest package above it. */
@@ -242,51 +294,70 @@ class ArchitectureTest {
         return Optional.empty();
     }
 
-    private static Set<String> reachable(String start) {
+    private static Map<String, Set<String>> uses() {
+        Map<String, Set<String>> uses = new TreeMap<>();
+        for (JavaClass type : CLASSES) {
+            if (!type.getSimpleName().equals("package-info")) {
+                Set<String> targets =
+                        uses.computeIfAbsent(type.getPackageName(), _ -> new TreeSet<>());
+                type.getDirectDependenciesFromSelf().stream()
+                        .map(ArchitectureTest::packageOf)
+                        .filter(target -> target.startsWith(PackageTable.ROOT))
+                        .forEach(targets::add);
+            }
+        }
+        return uses;
+    }
+
+    private static String packageOf(Dependency dependency) {
+        return dependency.getTargetClass().getBaseComponentType().getPackageName();
+    }
+
+    /** The edges between packages of the product that match, each as {@code from uses to}. */
+    private static List<String> internalEdges(BiPredicate<String, String> matches) {
+        List<String> edges = new ArrayList<>();
+        USES.forEach((from, targets) ->
+                targets.stream()
+                        .filter(to -> matches.test(from, to))
+                        .forEach(to -> edges.add(shortName(from) + " uses " + shortName(to))));
+        return edges;
+    }
+
+    /** The groups of packages that can reach themselves through another group. */
+    private static List<String> inCycles(UnaryOperator<String> groupOf) {
+        Map<String, Set<String>> graph = new TreeMap<>();
+        USES.forEach((from, targets) -> {
+            Set<String> groups = graph.computeIfAbsent(groupOf.apply(from), _ -> new TreeSet<>());
+            targets.stream().map(groupOf).forEach(groups::add);
+            groups.remove(groupOf.apply(from));
+        });
+        return graph.keySet().stream()
+                .filter(group -> reachable(graph, group).contains(group))
+                .toList();
+    }
+
+    private static Set<String> reachable(Map<String, Set<String>> graph, String start) {
         Set<String> seen = new TreeSet<>();
-        List<String> open = new ArrayList<>(targets(start));
+        List<String> open = new ArrayList<>(graph.getOrDefault(start, Set.of()));
         while (!open.isEmpty()) {
             String next = open.removeLast();
             if (seen.add(next)) {
-                open.addAll(targets(next));
+                open.addAll(graph.getOrDefault(next, Set.of()));
             }
         }
         return seen;
     }
 
-    private static Set<String> targets(String name) {
-        return Optional.ofNullable(RULES.get(name)).map(r -> r.mayUse().keySet()).orElse(Set.of());
-    }
-
-    private static String shortName(String packageName) {
-        return packageName.equals(PackageTable.ROOT)
-                ? ""
-                : packageName.substring(PackageTable.ROOT.length() + 1);
-    }
-
-    private static boolean isCompositionRoot(String name) {
-        return COMPOSITION_ROOTS.stream().anyMatch(r -> name.equals(r) || name.startsWith(r + "."));
-    }
-
     private static boolean isGenerated(String packageName) {
-        return packageName.startsWith(PackageTable.ROOT + ".opamp.proto");
+        return packageName.startsWith(PackageTable.ROOT + ".lib.proto");
     }
 
-    /** Cores: the packages of capabilities without a part for I/O in their name. */
+    /** Cores, with all of their parts but the adapters. */
     private static boolean isCore(String name) {
-        return Set.of(
-                        "domain",
-                        "template",
-                        "redaction",
-                        "agent",
-                        "blueprint",
-                        "gitops",
-                        "assignment",
-                        "audit",
-                        "rollout",
-                        "version",
-                        "updater.agent")
-                .contains(name);
+        return name.matches(
+                        "(domain|template|redaction|agent|blueprint|gitops|assignment|audit|rollout"
+                                + "|version|opamp\\.decision|updater\\.agent)(\\..*)?")
+                && !name.matches(".*\\.(api|pg|io|git)");
     }
 
     private static boolean forbiddenInCore(String call) {

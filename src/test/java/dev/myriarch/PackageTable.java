@@ -6,20 +6,24 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which package may use which, each edge with its reason. The page docs/develop/architecture.md
- * explains the cut.
+ * Which package may use which, each edge with its reason. Names leave out the layer. A rule also
+ * covers the sub-packages that have no rule of their own. An edge into a split package (see {@link
+ * Layers#PARTS}) names each part that it needs, which keeps outsiders away from the others. {@code
+ * app} wires everything together and has no rule.
  */
 final class PackageTable {
     static final String ROOT = "dev.myriarch";
 
     /** One package and what it may use besides the JDK. */
     record Rule(String name, Map<String, String> mayUse, Set<String> libraries) {
-        /** This rule with more edges, each {@code package: reason}. */
+        /** This rule with more edges, each {@code package, package: reason}. */
         Rule and(String... edges) {
             Map<String, String> all = new TreeMap<>(mayUse);
             for (String edge : edges) {
                 int colon = edge.indexOf(':');
-                all.put(edge.substring(0, colon), edge.substring(colon + 1).strip());
+                for (String target : edge.substring(0, colon).split(", ")) {
+                    all.put(target, edge.substring(colon + 1).strip());
+                }
             }
             return new Rule(name, all, libraries);
         }
@@ -35,43 +39,36 @@ final class PackageTable {
     static List<Rule> rules() {
         return List.of(
                 rule("base"),
-                rule("archive"),
                 rule("json", "base: values").with("com.google.gson"),
                 rule("yaml", "base: values and grammars").with("org.snakeyaml"),
                 rule("metrics", "base: grammars").with("com.sun.management", "jdk.management"),
                 rule(
-                        "alias.api",
-                        "base: values and errors",
-                        "json: converts bodies",
-                        "gen: the current operations",
-                        "http: forwards requests",
-                        "system.api: the deprecation headers"),
-                rule("alias.metrics", "metrics: derives readings"),
-                rule("alias.settings", "base: values", "yaml: rewrites the settings file"),
-                rule(
-                                "config",
-                                "alias.settings: deprecated names are replaced before decoding",
+                                "settings",
                                 "base: sizes, durations, secrets",
                                 "yaml: the settings file is YAML")
                         .with("com.google.re2j"),
                 rule("files", "base: digests"),
                 rule(
                                 "db",
-                                "archive: PostgreSQL for development comes packed",
-                                "files: the data of a local server",
+                                "files: PostgreSQL for development comes packed",
                                 "base: digests and errors",
                                 "json: values become columns",
                                 "metrics: the pool counts its connections")
                         .with("org.postgresql", "org.tukaani"),
                 rule("http", "base: errors", "json: bodies and problems", "metrics: requests"),
-                rule("outbound", "http: reads answers, and knows networks and certificates"),
+                rule(
+                        "outbound",
+                        "http.net, http.protocol, http.tls: reads answers, and knows networks and certificates"),
                 rule(
                                 "telemetry",
                                 "base: spans and values",
                                 "metrics: what is sent",
                                 "outbound: calls the receiver")
                         .with("com.google.protobuf"),
-                rule("websocket", "base: errors", "http: upgrades a connection"),
+                rule(
+                        "websocket",
+                        "base: errors",
+                        "http.client, http.net, http.protocol, http.server, http.transport: upgrades a connection"),
                 rule("template", "base: values and grammars"),
                 rule(
                                 "redaction",
@@ -84,7 +81,7 @@ final class PackageTable {
                         "cluster",
                         "base: identifiers",
                         "domain: events name agents",
-                        "metrics: dropped events are counted"),
+                        "json: shared values are JSON"),
                 adapter(
                         "cluster.pg",
                         "cluster",
@@ -100,14 +97,13 @@ final class PackageTable {
                         "agent.api",
                         "agent",
                         "agent.drift: the diff has the findings of the verdict",
-                        "assignment: rendered configurations are shown and explained",
-                        "blueprint: says where each value comes from",
-                        "gitops: says why a fleet takes an agent",
-                        "gitops.api: shows verdicts and issues as the repository does",
+                        "gitops.model: says why a fleet takes an agent",
                         "redaction: no secrets in comparisons of configurations",
                         "yaml: configurations are compared in one form"),
                 core("blueprint", "redaction: explanations show values").with("com.google.re2j"),
-                core("gitops", "blueprint: a snapshot holds blueprints and renders samples")
+                core(
+                                "gitops",
+                                "blueprint, blueprint.collector, blueprint.render: a snapshot holds blueprints and renders samples")
                         .with("com.google.re2j"),
                 adapter(
                         "gitops.pg",
@@ -115,14 +111,15 @@ final class PackageTable {
                         "audit: an applied revision is recorded",
                         "audit.pg: in the transaction that applies it",
                         "blueprint: objects are stored with where they begin",
-                        "db: its SQL"),
+                        "db: its SQL",
+                        "cluster: the reconciled revision is a shared value"),
                 adapter("gitops.io", "gitops"),
                 adapter(
                                 "gitops.git",
                                 "gitops",
                                 "files: the clone",
                                 "gitops.io: the rules for files, and their bounds",
-                                "http: deadlines",
+                                "http.net: deadlines",
                                 "outbound: the way to Git servers")
                         .with("org.eclipse.jgit", "org.apache.sshd", "org.slf4j"),
                 api(
@@ -132,63 +129,71 @@ final class PackageTable {
                         "redaction: no secrets in defaults of parameters"),
                 core(
                         "assignment",
-                        "gitops: fleets and inventory of the active snapshot",
-                        "blueprint: renders the configuration",
+                        "gitops.model, gitops.parse, gitops.sync: fleets and inventory of the active snapshot",
+                        "blueprint, blueprint.collector, blueprint.render: renders the configuration",
                         "agent: the agent that is assigned"),
+                api(
+                        "assignment.api",
+                        "assignment",
+                        "agent, agent.api: the agent that is explained",
+                        "blueprint, blueprint.render: where each value comes from",
+                        "gitops.model, gitops.api: why a fleet selects the agent"),
                 adapter(
                         "assignment.pg",
                         "assignment",
                         "agent: hashes and assignments are columns of the agent",
                         "agent.pg: events of a change, written with it",
-                        "gitops: the files of a fleet's last good revision",
-                        "blueprint: names the components of a configuration",
+                        "gitops.model: the files of a fleet's last good revision",
+                        "blueprint.collector: names the components of a configuration",
                         "db: its SQL"),
                 core(
                         "rollout",
                         "agent: what agents report moves a rollout",
                         "audit: what operators do is recorded with the change",
                         "blueprint: a policy says where it begins",
-                        "gitops: policies",
+                        "gitops.model, gitops.sync: policies",
                         "version: the versions that fleets are to have"),
                 adapter(
                         "rollout.pg",
                         "rollout",
                         "agent: what agents report is read with their targets",
                         "audit: a rollout is recorded in the transaction that creates it",
-                        "system: what the planner has handled is a shared value",
+                        "cluster: what the planner has handled is a shared value",
                         "version: a chosen version is marked as planned",
                         "version.pg: in the transaction that plans it",
                         "db: its SQL"),
                 adapter(
                         "rollout.io",
                         "rollout",
-                        "gitops: who is to be asked",
+                        "gitops.model: who is to be asked",
                         "outbound: asks a Prometheus"),
                 api(
                         "rollout.api",
                         "rollout",
                         "evidence: signs what a rollout did",
-                        "gitops: the waves of a policy",
-                        "redaction: no secrets in comparisons of configurations"),
+                        "gitops.model, gitops.sync: the waves of a policy",
+                        "redaction: no secrets in comparisons of configurations",
+                        "blueprint: where an executor is declared",
+                        "release: versions that can be chosen",
+                        "version, version.api: choosing a version starts a rollout"),
                 core(
                         "version",
                         "audit: what Git does to a choice is recorded",
                         "blueprint: says where the fleet is declared",
-                        "gitops: the target and the frame of a fleet",
+                        "gitops.model, gitops.sync: the target and the frame of a fleet",
                         "release: versions that can be chosen"),
                 adapter("version.pg", "version", "db: its SQL"),
                 api(
                         "version.api",
                         "version",
                         "blueprint: says where an executor is declared",
-                        "gitops: the fleet of the active snapshot",
-                        "release: versions that can be chosen",
-                        "rollout: the rollout that follows"),
+                        "gitops.model: the fleet of the active snapshot",
+                        "release: versions that can be chosen"),
                 rule(
                         "executor",
-                        "rollout: who wants updates and hears of them",
+                        "rollout, rollout.controller, rollout.decision, rollout.policy: who wants updates and hears of them",
                         "rollout.io: checks ask a Prometheus",
-                        "gitops: what is to be called",
+                        "gitops.model, gitops.sync: what is to be called",
                         "agent: which hosts are updated",
                         "domain: identifiers",
                         "json: requests and answers",
@@ -197,26 +202,27 @@ final class PackageTable {
                         "artifact: updaters are offered packages",
                         "audit: requests to merge are recorded",
                         "yaml: changes a version in a file",
-                        "template: variables with expressions"),
-                core("release", "blueprint: components have several names"),
+                        "template: variables with expressions",
+                        "artifact.api, version: the packages that fleets need"),
+                core("release", "blueprint.collector: components have several names"),
                 api("release.api", "release"),
                 core(
                         "preview",
                         "agent: the agents that a revision meets",
                         "assignment: gives them the configurations of the revision",
-                        "gitops: the revision",
-                        "rollout: plans how the change reaches them"),
+                        "gitops.model, gitops.sync: the revision",
+                        "rollout, rollout.controller, rollout.decision, rollout.plan, rollout.policy: plans how the change reaches them"),
                 api(
                         "preview.api",
                         "preview",
                         "agent: the agent that somebody looks at",
                         "assignment: configurations that agents have now",
-                        "blueprint: renders it",
-                        "gitops: reads and checks the revision",
+                        "blueprint, blueprint.render: renders it",
+                        "gitops.model, gitops.sync, gitops.validate: reads and checks the revision",
                         "gitops.api: shows issues as the status does",
                         "gitops.io: the rules for files",
                         "redaction: no secrets in comparisons of configurations",
-                        "rollout: what changes",
+                        "rollout, rollout.decision: what changes",
                         "rollout.api: shows changes and ends as rollouts do"),
                 rule(
                                 "sigstore",
@@ -230,8 +236,12 @@ final class PackageTable {
                         "release.pg",
                         "release",
                         "db: its SQL",
-                        "system: how the last looks went is a shared value"),
-                adapter("release.io", "release", "outbound: calls the forge"),
+                        "cluster: how the last looks went is a shared value"),
+                adapter(
+                        "release.io",
+                        "release",
+                        "outbound: calls the forge",
+                        "agent, assignment, blueprint, blueprint.collector, blueprint.render: finds the blueprint line that configures a component"),
                 core("artifact"),
                 adapter("artifact.pg", "artifact", "db: its SQL"),
                 api("artifact.api", "artifact", "artifact.io: the files that updaters load"),
@@ -239,14 +249,13 @@ final class PackageTable {
                         "artifact.io",
                         "artifact",
                         "files: what was fetched lies there by its content",
-                        "archive: looks for the program in what it fetched",
                         "outbound: the way to releases",
                         "sigstore: who signed them"),
                 core(
                         "install",
                         "artifact: what hosts install, and with what they load it",
                         "assignment: the fleet of a host that is to come",
-                        "gitops: fleets and their versions",
+                        "gitops.model: fleets and their versions",
                         "rollout: new hosts stay behind its waves",
                         "version: the versions that fleets are to have"),
                 adapter(
@@ -254,27 +263,36 @@ final class PackageTable {
                         "install",
                         "artifact.io: installers are files of a release too",
                         "files: where they lie",
-                        "sigstore: who signed the release"),
+                        "sigstore: who signed the release",
+                        "cluster, rollout, rollout.pg, version: the version that a new host gets"),
                 api(
                         "install.api",
                         "install",
                         "files: an open file",
-                        "install.io: the files that hosts load"),
+                        "install.io: the files that hosts load",
+                        "auth.token: hosts present an enrollment token"),
                 core(
                         "notify",
-                        "gitops: why a revision was rejected",
+                        "gitops.model, gitops.sync: why a revision was rejected",
                         "release: what a release changes",
                         "rollout: what became of a rollout"),
                 adapter(
                         "notify.io",
                         "notify",
                         "outbound: calls the receivers",
-                        "system: what was sent is marked for all replicas"),
+                        "cluster: what was sent is marked for all replicas"),
                 adapter(
                         "notify.pg",
                         "notify",
                         "db: its SQL",
-                        "system: how sending went is a shared value"),
+                        "cluster: how sending went is a shared value"),
+                adapter(
+                        "notify.trigger",
+                        "notify",
+                        "notify.io, notify.pg: sends, and stores what was sent",
+                        "gitops.model, gitops.sync: rejected revisions",
+                        "release, release.pg: new releases",
+                        "rollout, rollout.policy, rollout.decision, rollout.pg: what became of a rollout"),
                 api("notify.api", "notify", "notify.io: tries a channel out"),
                 core("retention"),
                 adapter("retention.pg", "retention", "db: its SQL"),
@@ -282,21 +300,26 @@ final class PackageTable {
                         "evidence",
                         "base: digests",
                         "json: statements",
-                        "system: replicas share their key"),
+                        "cluster: replicas share their key"),
                 core("audit"),
-                adapter("audit.pg", "audit", "db: its SQL"),
+                adapter(
+                        "audit.pg",
+                        "audit",
+                        "db: its SQL",
+                        "cluster: the leader extends the hash chain"),
                 api("audit.api", "audit"),
-                core(
-                                "auth",
-                                "audit: logins are recorded",
-                                "system: what counts once is marked for all replicas")
+                core("auth", "audit: logins are recorded", "outbound: calls the identity provider")
                         .with("org.bouncycastle"),
                 adapter("auth.pg", "auth", "db: its SQL"),
                 api("auth.api", "auth"),
                 core("live"),
                 api("live.api", "live"),
-                rule("system", "base: identifiers", "json: what waits to be said"),
-                adapter("system.pg", "system", "db: its SQL"),
+                rule("system"),
+                adapter(
+                        "system.pg",
+                        "system",
+                        "db: its SQL",
+                        "cluster, cluster.pg: the read-only switch is a shared value"),
                 api("system.api", "system"),
                 rule("gen", "base: values and errors", "json: bodies"),
                 rule(
@@ -309,16 +332,16 @@ final class PackageTable {
                                 "redaction: settings that hold secrets",
                                 "json: answers for programs",
                                 "yaml: lists of components, values of parameters, formatting",
-                                "blueprint: what a rendering gives",
-                                "gitops: the checks of the server",
+                                "blueprint, blueprint.collector, blueprint.render: what a rendering gives",
+                                "gitops.model, gitops.parse, gitops.schema, gitops.sync, gitops.validate: the checks of the server",
                                 "gitops.io: reads the folder as the server does",
                                 "gen: the operations of the contract",
-                                "http: authorities from PEM files",
+                                "http.tls: authorities from PEM files",
                                 "outbound: calls a Prometheus",
                                 "rollout: judges its answers as the server does",
                                 "rollout.io: asks it")
                         .with("picocli"),
-                rule("opamp.proto").with("com.google.protobuf"),
+                rule("proto").with("com.google.protobuf"),
                 rule("updater.disk", "base: digests"),
                 rule(
                         "updater.install",
@@ -328,7 +351,7 @@ final class PackageTable {
                         "updater.settings: what this host allows"),
                 rule(
                         "updater.host",
-                        "archive: packages are archives",
+                        "files: packages are archives",
                         "base: versions and digests",
                         "json: what the child is told",
                         "outbound: loads packages, and asks for the health of the host",
@@ -339,19 +362,19 @@ final class PackageTable {
                 rule(
                         "updater.settings",
                         "base: secrets and versions",
-                        "config: the rules of the server's settings"),
+                        "settings: the rules of the server's settings"),
                 rule(
                                 "updater.agent",
                                 "updater.install: offers and attempts",
                                 "base: identifiers and secrets",
                                 "json: what it remembers is a file",
-                                "opamp.proto: what agents say and hear")
+                                "proto: what agents say and hear")
                         .with("com.google.protobuf"),
                 rule(
                         "updater.container",
                         "base: versions",
-                        "config: an address to listen on",
-                        "http: answers probes",
+                        "settings: an address to listen on",
+                        "http.protocol, http.server: answers probes",
                         "updater.disk: hashes of programs",
                         "updater.host: looks at the child as at a service",
                         "updater.install: implements its ports",
@@ -359,9 +382,9 @@ final class PackageTable {
                 rule(
                                 "updater.relay",
                                 "base: digests and secrets",
-                                "config: an address to listen on",
+                                "settings: an address to listen on",
                                 "files: archives by their content",
-                                "http: gives them to hosts",
+                                "http.filter, http.net, http.protocol, http.rest, http.server, http.tls: gives them to hosts",
                                 "outbound: the way to the server",
                                 "updater.disk: every change of a file",
                                 "updater.host: loads packages",
@@ -378,13 +401,13 @@ final class PackageTable {
                                 "updater.host: what an installation needs of the host",
                                 "updater.disk: the same",
                                 "outbound: loads packages",
-                                "http: certificates and proxies",
+                                "http.client, http.tls: certificates and proxies",
                                 "websocket: the transport",
-                                "opamp.proto: messages as bytes",
+                                "proto: messages as bytes",
                                 "updater.settings: what it is told",
                                 "base: values",
                                 "files: one updater at a time",
-                                "config: problems of settings",
+                                "settings: problems of settings",
                                 "json: what it remembers is a file",
                                 "yaml: settings are shown as a file, and supervisors have one")
                         .with("com.google.protobuf", "picocli"),
@@ -392,23 +415,23 @@ final class PackageTable {
                                 "sim.agent",
                                 "base: values and digests",
                                 "yaml: configurations are YAML",
-                                "opamp.proto: what agents say and hear")
+                                "proto: what agents say and hear")
                         .with("com.google.protobuf"),
                 rule(
                                 "sim",
                                 "sim.agent: how agents behave",
                                 "base: secrets and durations",
-                                "config: profiles are read like settings",
+                                "settings: profiles are read like settings",
                                 "yaml: lines of what is wrong in them",
                                 "json: what hosts remember is a file",
                                 "metrics: what happens is counted",
-                                "http: certificates of servers",
+                                "http.filter, http.protocol, http.server, http.tls: certificates of servers",
                                 "websocket: the transport",
-                                "opamp.proto: messages as bytes")
+                                "proto: messages as bytes")
                         .with("com.google.protobuf", "com.sun.management", "picocli"),
                 rule(
                                 "opamp",
-                                "opamp.proto: the messages of the protocol",
+                                "proto: the messages of the protocol",
                                 "base: values and identifiers",
                                 "json: attribute texts",
                                 "redaction: nothing that agents report is kept with its secrets",
@@ -420,8 +443,8 @@ final class PackageTable {
                                 "audit: refused claims and held-back configurations are recorded",
                                 "artifact: updaters are offered packages",
                                 "assignment: registration assigns",
-                                "auth: agents present credentials",
-                                "http: the endpoint",
+                                "auth.token: agents present credentials",
+                                "http.net, http.server: the endpoint",
                                 "websocket: the transport")
                         .with("com.google.protobuf"));
     }
@@ -459,7 +482,7 @@ final class PackageTable {
                         "json: bodies",
                         "cluster: asks the leader",
                         "gen: the records of the contract",
-                        "http: requests and answers",
+                        "http.rest, http.net: requests and responses",
                         "auth: who asks",
                         "audit: who did what")
                 .and(more);
@@ -467,10 +490,5 @@ final class PackageTable {
 
     private static Rule rule(String name, String... edges) {
         return new Rule(name, Map.of(), Set.of()).and(edges);
-    }
-
-    /** Rules of {@code name}: the package and everything below it that has no rule of its own. */
-    static String fullName(String name) {
-        return ROOT + "." + name;
     }
 }

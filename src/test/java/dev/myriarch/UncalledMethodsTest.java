@@ -12,43 +12,43 @@ class UncalledMethodsTest {
     private static final Set<String> KEPT =
             Set.of(
                     // Called by the JVM, a library or Windows.
-                    "app.StandingLogManager.<init>",
-                    "gitops.git.NoLogs.<init>",
+                    "app.observe.ShutdownSafeLogManager.<init>",
+                    "fleet.gitops.git.NoLogs.<init>",
                     "updater.WindowsService.control",
                     "updater.WindowsService.serviceMain",
                     // Tests write the reference pages from these, or compare the pages with them.
-                    "agent.AgentEventType.meaning",
-                    "agent.AgentEventType.severities",
-                    "app.ProductionServer.metrics",
-                    "audit.AuditAction.meaning",
-                    "audit.AuditAction.targetType",
-                    "config.ConfigLoader.defaultFile",
-                    "config.ConfigLoader.settings",
-                    "config.ProgramSettings.settings",
-                    "config.UnusedSettings.names",
-                    "metrics.MetricRegistry.definitions",
-                    "template.Functions.names",
+                    "fleet.agent.AgentEventType.meaning",
+                    "fleet.agent.AgentEventType.severities",
+                    "app.server.ProductionServer.metrics",
+                    "platform.audit.AuditAction.meaning",
+                    "platform.audit.AuditAction.targetType",
+                    "app.serverconfig.ConfigLoader.defaultFile",
+                    "app.serverconfig.ConfigLoader.settings",
+                    "lib.settings.ProgramSettings.settings",
+                    "app.serverconfig.UnusedSettings.names",
+                    "lib.metrics.MetricRegistry.definitions",
+                    "lib.template.Functions.names",
                     "updater.settings.UpdaterSettings.defaultFile",
                     // Show private state, so that a test can wait for it or find a leak.
-                    "agent.pg.UpdaterLinkStorePg.waiting",
-                    "http.EventLoops.watched",
-                    "live.Coalescer.size",
-                    "live.LiveHub.clients",
-                    "template.TemplateException.offset",
-                    "updater.relay.Relay.port",
-                    "websocket.WebSocketClient.openConnections",
-                    // The way back, which proves the way there and shares its private rules.
-                    "db.Migrations.revertTo",
-                    "install.PlanText.parse",
+                    "fleet.agent.pg.UpdaterLinkStorePg.waiting",
+                    "lib.http.transport.EventLoops.watched",
+                    "platform.live.Coalescer.size",
+                    "platform.live.LiveHub.clients",
+                    "lib.template.TemplateException.offset",
+                    "updater.relay.RelayServer.port",
+                    "lib.websocket.WebSocketClient.openConnections",
+                    // Inverse operations, with which tests check the forward ones.
+                    "lib.db.Migrations.revertTo",
+                    "delivery.install.InstallPlanFormat.parse",
                     // Set-up that several tests share.
-                    "db.EmbeddedPostgres.database",
-                    "http.HttpLimits.withBody");
+                    "lib.db.embedded.EmbeddedPostgres.database",
+                    "lib.http.protocol.HttpLimits.withBody");
 
     @Test
     void everyMethodHasACallerOutsideTheTests() throws IOException {
         assertThat(UncalledMethods.in(Path.of("target/classes/dev/myriarch")))
-                .filteredOn(
-                        method -> !method.startsWith("gen.") && !method.startsWith("opamp.proto."))
+                .filteredOn(method ->
+                        !method.startsWith("platform.gen.") && !method.startsWith("lib.proto."))
                 .as(
                         "methods without a caller in src/main: delete them, move them to the tests, or give the reason in KEPT")
                 .containsExactlyInAnyOrderElementsOf(KEPT);
