@@ -48,7 +48,7 @@ public final class Myriarchd {
 
     /** Exit codes: 0 done, 1 the start failed, 2 wrong usage, 70 the server ended itself. */
     public static void main(String[] args) {
-        VirtualThreadScheduler.start();
+        VirtualThreadScheduler.configure();
         installLogManager();
         LogSetup.configure(Level.INFO, new TextLogFormatter());
         FatalErrorHandler.install();

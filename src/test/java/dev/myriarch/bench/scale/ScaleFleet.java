@@ -39,14 +39,6 @@ final class ScaleFleet implements AutoCloseable {
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:-UsePerfData",
                     "-XX:G1PeriodicGCInterval=15000",
-                    "-XX:MinHeapFreeRatio=35",
-                    "-XX:MaxHeapFreeRatio=50",
-                    "-XX:-G1UseAdaptiveIHOP",
-                    "-XX:InitiatingHeapOccupancyPercent=70",
-                    "-XX:MaxInlineLevel=6",
-                    "-XX:FreqInlineSize=70",
-                    "-XX:InlineSmallCode=700",
-                    "-XX:TrimNativeHeapInterval=15000",
                     "--enable-native-access=ALL-UNNAMED");
 
     /**
