@@ -53,9 +53,9 @@ public final class SettingsResolver {
     private static final Duration LEAST_BETWEEN_CALLS = Duration.ofSeconds(10);
 
     /** With TLS one takes up to 50 KiB, and all together should not take more than a fifth. */
-    private static final long HEAP_PER_GUEST = 250 << 10;
+    private static final long HEAP_PER_PRE_UPGRADE_CONNECTION = 250 << 10;
 
-    private static final int LEAST_GUESTS = 200;
+    private static final int MIN_PRE_UPGRADE_CONNECTIONS = 200;
 
     /** How long spans and lines of the log wait for others to be sent with. */
     private static final Duration RECORD_DELAY = Duration.ofSeconds(5);
@@ -372,8 +372,11 @@ public final class SettingsResolver {
                         TlsSettings.HANDSHAKE_LIMIT));
     }
 
-    private int guests() {
-        long byHeap = Math.max(LEAST_GUESTS, Runtime.getRuntime().maxMemory() / HEAP_PER_GUEST);
+    private int maxPreUpgradeConnections() {
+        long byHeap =
+                Math.max(
+                        MIN_PRE_UPGRADE_CONNECTIONS,
+                        Runtime.getRuntime().maxMemory() / HEAP_PER_PRE_UPGRADE_CONNECTION);
         return (int) Math.min(byHeap, connectionLimits.others());
     }
 
@@ -397,10 +400,10 @@ public final class SettingsResolver {
                                 connections.writeTimeout(),
                                 connections.sendBufferBytes(),
                                 config.opamp().timing().drainRate()))
-                .withGuests(
-                        new HttpLimits.Guests(
-                                guests(),
-                                guests() / 4,
+                .withPreUpgrade(
+                        new HttpLimits.PreUpgrade(
+                                maxPreUpgradeConnections(),
+                                maxPreUpgradeConnections() / 4,
                                 config.server().trustedProxies().stream()
                                         .map(Cidr::parse)
                                         .toList()));

@@ -83,7 +83,7 @@ final class RelayListener implements AutoCloseable {
                 new HttpLimits.Body(1 << 10, Duration.ofSeconds(5), 1024, 1 << 10),
                 new HttpLimits.Connections(
                         connections + 10, 128, BUSY_HOST, BUSY_HOST, 256 << 10, 100),
-                new HttpLimits.Guests(connections, Math.max(1, connections / 4), List.of()));
+                new HttpLimits.PreUpgrade(connections, Math.max(1, connections / 4), List.of()));
     }
 
     private Router router() {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Bounds of one listener. Everything a peer can make grow or wait has one. */
-public record HttpLimits(Head head, Body body, Connections connections, Guests guests) {
+public record HttpLimits(Head head, Body body, Connections connections, PreUpgrade preUpgrade) {
     /**
      * Request head.
      *
@@ -75,8 +75,8 @@ public record HttpLimits(Head head, Body body, Connections connections, Guests g
      * @param maxPerClient the same for one client key
      * @param proxies which stand for many clients, and have no bound of their own
      */
-    public record Guests(int max, int maxPerClient, List<Cidr> proxies) {
-        public Guests {
+    public record PreUpgrade(int max, int maxPerClient, List<Cidr> proxies) {
+        public PreUpgrade {
             requirePositive("max", max);
             requirePositive("maxPerClient", maxPerClient);
             proxies = List.copyOf(proxies);
@@ -94,22 +94,22 @@ public record HttpLimits(Head head, Body body, Connections connections, Guests g
                         Duration.ofSeconds(30),
                         256 << 10,
                         100),
-                new Guests(2000, 500, List.of()));
+                new PreUpgrade(2000, 500, List.of()));
     }
 
     public HttpLimits withHead(Head other) {
-        return new HttpLimits(other, body, connections, guests);
+        return new HttpLimits(other, body, connections, preUpgrade);
     }
 
     public HttpLimits withBody(Body other) {
-        return new HttpLimits(head, other, connections, guests);
+        return new HttpLimits(head, other, connections, preUpgrade);
     }
 
     public HttpLimits withConnections(Connections other) {
-        return new HttpLimits(head, body, other, guests);
+        return new HttpLimits(head, body, other, preUpgrade);
     }
 
-    public HttpLimits withGuests(Guests other) {
+    public HttpLimits withPreUpgrade(PreUpgrade other) {
         return new HttpLimits(head, body, connections, other);
     }
 

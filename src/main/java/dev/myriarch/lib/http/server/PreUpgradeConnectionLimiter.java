@@ -34,7 +34,7 @@ final class PreUpgradeConnectionLimiter {
 
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final HttpLimits.Guests limits;
+    private final HttpLimits.PreUpgrade limits;
 
     /** With the key of their client. */
     private final Map<HttpConnection, String> present = new ConcurrentHashMap<>();
@@ -42,7 +42,7 @@ final class PreUpgradeConnectionLimiter {
     private final Map<String, Integer> perClient = new ConcurrentHashMap<>();
     private final LongAdder displaced = new LongAdder();
 
-    PreUpgradeConnectionLimiter(HttpLimits.Guests limits) {
+    PreUpgradeConnectionLimiter(HttpLimits.PreUpgrade limits) {
         this.limits = limits;
     }
 

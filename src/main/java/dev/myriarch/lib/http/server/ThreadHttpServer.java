@@ -77,7 +77,7 @@ public final class ThreadHttpServer extends HttpServer {
                         tls,
                         new EventLoops("http-loop", LOOPS),
                         new ServerContext(this, "/", FallbackResponses::answer),
-                        new PreUpgradeConnectionLimiter(limits.guests()),
+                        new PreUpgradeConnectionLimiter(limits.preUpgrade()),
                         memory);
         watchdog = new Watchdog(connections.open(), watchdogInterval);
     }

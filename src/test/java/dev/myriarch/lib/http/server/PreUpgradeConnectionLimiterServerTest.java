@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PreUpgradeConnectionLimiterServerTest {
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final HttpLimits LIMITS =
-            HttpLimits.defaults().withGuests(new HttpLimits.Guests(20, 10, List.of()));
+            HttpLimits.defaults().withPreUpgrade(new HttpLimits.PreUpgrade(20, 10, List.of()));
 
     private static void answer(HttpExchange exchange) throws IOException {
         if (exchange.getRequestURI().getPath().equals("/known")) {

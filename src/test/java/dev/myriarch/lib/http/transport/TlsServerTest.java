@@ -176,7 +176,7 @@ class TlsServerTest {
     void silentHandshakesMakeRoomForOthers() throws Exception {
         TlsFiles files = TlsFiles.in(folder);
         HttpLimits limits =
-                HttpLimits.defaults().withGuests(new HttpLimits.Guests(10, 100, List.of()));
+                HttpLimits.defaults().withPreUpgrade(new HttpLimits.PreUpgrade(10, 100, List.of()));
         List<Socket> silent = new ArrayList<>();
         try (TestServer server =
                         TestServer.start(
