@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /**
  * Publishes the progress of attempts to a listener and stores it. A failed write does not stop the
  * installation, because the record is informational. Confined to the installing thread, except for
- * {@link #memory}.
+ * {@link #history}.
  */
 final class ProgressReporter {
     static final String FILE = "attempts.json";

@@ -21,7 +21,7 @@ public final class UpgradedBytes implements UpgradedConnection {
     private @Nullable IdleConnectionHandler idleHandler;
     private boolean restAsked;
 
-    /** While the loop asks {@link #resting}. */
+    /** While the loop asks {@link #idleHandler}. */
     private @Nullable LoopBuffers loopBuffers;
 
     private volatile Duration silenceLimit = Duration.ZERO;
