@@ -149,6 +149,9 @@ async function showConfiguration() {
   const agent = await page.locator('a[data-row]').first().getAttribute('href');
   await page.goto(`${url}${agent}?tab=config`);
   await page.getByText(/^Running as offered/).waitFor();
+  await page.locator('tr[data-kind="same"]').first().waitFor();
+  const differences = '[data-kind="changed"], [data-kind="removed"], [data-kind="added"]';
+  assert.equal(await page.locator(differences).count(), 0, 'a verified agent has a marked row');
   await picture('configuration');
 }
 

@@ -122,3 +122,51 @@ function indentedByFour(text) {
     })
     .join('\n');
 }
+
+/**
+ * The rows of the config-diff endpoint, valid only for the texts of this file: the second has every
+ * key of the first in the same order. The real comparison is the server's.
+ * @param {string} from
+ * @param {string} to
+ * @param {boolean} effective
+ * @returns {import('../../src/shared/api/types').ConfigComparison}
+ */
+export function comparisonOf(from, to, effective) {
+  if (to.startsWith('# the reported configuration is too large')) {
+    return { mode: 'too_large', rows: [], changed: 0, removed: 0, added: 0, changes: [] };
+  }
+  const offered = from.trimEnd().split('\n');
+  /** @param {string} line */
+  const keyOf = (line) => line.trim().split(': ')[0];
+  /** @type {import('../../src/shared/api/types').ConfigComparisonRow[]} */
+  const rows = to
+    .trimEnd()
+    .split('\n')
+    .map((line) => {
+      const next = offered[0];
+      if (next === undefined || keyOf(next) !== keyOf(line)) {
+        return { kind: 'extra', to: line.replaceAll('    ', '  ') };
+      }
+      offered.shift();
+      const text = next.replace(next.trim(), line.trim());
+      return {
+        kind: next.toLowerCase() === text.toLowerCase() ? 'same' : 'changed',
+        from: next,
+        to: text,
+      };
+    });
+  const changed = rows.filter((row) => row.kind === 'changed');
+  const changes = changed.map((row) => ({
+    path: 'processors.batch.timeout',
+    from: row.from?.split(': ')[1] ?? '',
+    to: row.to?.split(': ')[1] ?? '',
+  }));
+  return {
+    mode: effective ? 'drift' : 'exact',
+    rows,
+    changed: changed.length,
+    removed: 0,
+    added: rows.filter((row) => row.kind === 'extra' && !row.to?.endsWith(':')).length,
+    changes: effective ? [] : changes,
+  };
+}

@@ -7,6 +7,7 @@ import { extname, join, normalize } from 'node:path';
 import { fakeArtifacts, fakeRelays } from './artifacts.mjs';
 import { auditPage, fakeAudit } from './audit.mjs';
 import { blueprintDetail, fakeBlueprints, renderingOf } from './blueprints.mjs';
+import { comparisonOf } from './configs.mjs';
 import { ago, COMPONENTS, freshState, fullState, sha256 } from './data.mjs';
 import { explanationOf } from './explanation.mjs';
 import { fakeBundles, fakeCommands } from './install.mjs';
@@ -572,6 +573,20 @@ export function createFakeApi(options = {}) {
         if (third === 'events') return { items: found.events, nextBefore: 0 };
         if (third === 'explain') return explanationOf(found.detail);
         if (third === 'components') return { hash: '00', components: COMPONENTS };
+        if (third === 'config-diff') {
+          const [from, to] = [query.get('from') ?? 'desired', query.get('to') ?? 'effective'];
+          const before = found.configs[from] ?? missing('configuration', from);
+          const after = found.configs[to] ?? missing('configuration', to);
+          const comparison = comparisonOf(before, after, to === 'effective');
+          return {
+            from,
+            to,
+            fromHash: sha256(before),
+            toHash: sha256(after),
+            diff: '',
+            comparison,
+          };
+        }
         const source =
           third === 'effective-config' ? 'effective' : (query.get('which') ?? 'desired');
         const body = found.configs[source];

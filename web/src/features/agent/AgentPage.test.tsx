@@ -107,6 +107,17 @@ describe('the page of an agent', () => {
     await screen.findByText('1 value changed.');
   });
 
+  it('shows both texts when the server returns no rows because of their size', async () => {
+    const api = await startApi();
+    const agent = api.state.agents.get(idOf(api, 'edge-ber-001'));
+    if (!agent) throw new Error('no agent');
+    agent.configs.effective = '# the reported configuration is too large to store\n';
+    show(api, 'edge-ber-001', '?tab=config');
+    await screen.findByText('These configurations are too large to compare here.');
+    await screen.findByText(/too large to store/);
+    expect(screen.getByRole('heading', { name: 'Offered' })).toBeDefined();
+  });
+
   it('names the source of each value of the configuration', async () => {
     show(await startApi(), 'edge-ber-001', '?tab=config&view=sources');
     const row = await screen.findByRole('row', { name: /processors::batch::timeout/ });

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
-import type { AgentDetail } from '../../shared/api/types';
+import type { AgentDetail, ConfigComparison } from '../../shared/api/types';
 import { assertNever } from '../../shared/lib/assertNever';
-import type { ConfigComparison } from '../../shared/lib/configDiff';
 import { plural } from '../../shared/lib/numbers';
 import { proofStatus, type Tone } from '../../shared/lib/status';
 import { Icon } from '../../shared/ui/Icon';
@@ -11,8 +10,8 @@ import styles from './ComparisonNote.module.css';
 const LISTED = 5;
 
 /** The result of a comparison in words. */
-export function ComparisonNote({ comparison }: { comparison: ConfigComparison | undefined }) {
-  if (!comparison) {
+export function ComparisonNote({ comparison }: { comparison: ConfigComparison }) {
+  if (comparison.mode === 'text') {
     return (
       <Note tone="unknown">
         <p>One configuration isn't valid YAML, so they are compared as plain text.</p>
@@ -38,12 +37,12 @@ export function ProofNote({
   comparison,
 }: {
   agent: AgentDetail;
-  comparison: ConfigComparison | undefined;
+  comparison: ConfigComparison;
 }) {
   const { result, differences, leftOut } = agent.proof;
-  const added = comparison?.added ?? 0;
+  const added = comparison.added;
   // The server knows of these that no collector reports them.
-  const unreported = result === 'verified' ? (comparison?.missing.length ?? 0) : 0;
+  const unreported = result === 'verified' ? comparison.removed : 0;
   return (
     <Note tone={proofStatus(result).tone}>
       <p className={styles.result}>{proofText(agent, unreported)}</p>
@@ -106,10 +105,10 @@ function proofText({ agent, proof }: AgentDetail, unreported: number): string {
 }
 
 function PlannedNote({ comparison }: { comparison: ConfigComparison }) {
-  const { differences, missing, added } = comparison;
+  const { changed, removed, added, changes } = comparison;
   const parts = [
-    differences.length > 0 && `${plural(differences.length, 'value')} changed`,
-    missing.length > 0 && `${plural(missing.length, 'value')} removed`,
+    changed > 0 && `${plural(changed, 'value')} changed`,
+    removed > 0 && `${plural(removed, 'value')} removed`,
     added > 0 && `${plural(added, 'value')} added`,
   ].filter(Boolean);
   return (
@@ -118,11 +117,8 @@ function PlannedNote({ comparison }: { comparison: ConfigComparison }) {
         {parts.length > 0 ? `${parts.join(', ')}.` : 'No value changes.'}
       </p>
       <Differences
-        differences={differences.map(({ path, offered, effective }) => ({
-          path,
-          offered,
-          reported: effective,
-        }))}
+        differences={changes.map(({ path, from, to }) => ({ path, offered: from, reported: to }))}
+        total={changed}
       />
     </Note>
   );
@@ -130,8 +126,10 @@ function PlannedNote({ comparison }: { comparison: ConfigComparison }) {
 
 function Differences({
   differences,
+  total = differences.length,
 }: {
   differences: readonly { path: string; offered: string; reported: string }[];
+  total?: number;
 }) {
   if (differences.length === 0) return null;
   return (
@@ -144,7 +142,7 @@ function Differences({
           </span>
         </li>
       ))}
-      {differences.length > LISTED && <li>and {differences.length - LISTED} more</li>}
+      {total > LISTED && <li>and {total - LISTED} more</li>}
     </ul>
   );
 }

@@ -1,10 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useSearchParams } from 'react-router';
-import { agentConfigQuery } from '../../shared/api/queries/agents';
-import type { AgentDetail, ConfigDocument, ConfigSource } from '../../shared/api/types';
-import { compareConfigs } from '../../shared/lib/configDiff';
-import { diffRows, plainLines } from '../../shared/lib/diffRows';
+import {
+  agentConfigDiffQuery,
+  agentConfigQuery,
+  type ConfigRef,
+} from '../../shared/api/queries/agents';
+import type { AgentDetail, ConfigSource } from '../../shared/api/types';
+import { numberRows } from '../../shared/lib/diffRows';
 import { useMediaQuery } from '../../shared/lib/useMediaQuery';
 import { CompactDiff, SideBySide } from '../../shared/ui/DiffViews';
 import { EmptyState } from '../../shared/ui/EmptyState';
@@ -32,8 +35,6 @@ type View = (typeof VIEWS)[number]['value'];
 
 /** Two columns of YAML need this much room. */
 const WIDE = '(min-width: 1100px)';
-/** Above this size a comparison in the browser would take too long. */
-const MAX_COMPARED_CHARACTERS = 400_000;
 
 export default function ConfigTab({ agent }: { agent: AgentDetail }) {
   const [search, setSearch] = useSearchParams();
@@ -113,50 +114,48 @@ function Pair({
   view: View;
 }) {
   const { id } = agent.agent;
-  const leftQuery = useQuery({
-    ...agentConfigQuery(id, left, leftHash ?? ''),
-    enabled: leftHash !== undefined,
-  });
-  const rightQuery = useQuery({
-    ...agentConfigQuery(id, right, rightHash ?? ''),
-    enabled: rightHash !== undefined,
-  });
-  if (leftHash === undefined && rightHash === undefined) {
+  if (leftHash !== undefined && rightHash !== undefined) {
+    return (
+      <Compared
+        agent={agent}
+        left={{ source: left, hash: leftHash }}
+        right={{ source: right, hash: rightHash }}
+        view={view}
+      />
+    );
+  }
+  const hash = leftHash ?? rightHash;
+  if (hash === undefined) {
     return (
       <Panel title="Configuration">
         <Missing agent={agent} source={left} />
       </Panel>
     );
   }
-  if (leftHash === undefined || rightHash === undefined) {
-    const [there, away, query] =
-      leftHash === undefined ? [right, left, rightQuery] : [left, right, leftQuery];
-    return (
-      <div className={styles.two}>
-        <Panel title={NAMES[there]} flush>
-          <QueryState query={query} what="this configuration" skeleton={<Skeleton lines={9} />}>
-            {(data) => <PlainConfig config={data} name={NAMES[there]} />}
-          </QueryState>
-        </Panel>
-        <Panel title={NAMES[away]}>
-          <Missing agent={agent} source={away} />
-        </Panel>
-      </div>
-    );
-  }
+  const [present, absent] = leftHash === undefined ? [right, left] : [left, right];
   return (
-    <QueryState query={leftQuery} what="this configuration" skeleton={<Skeleton lines={9} />}>
-      {(leftConfig) => (
-        <QueryState query={rightQuery} what="this configuration" skeleton={<Skeleton lines={9} />}>
-          {(rightConfig) => (
-            <Compared agent={agent} left={leftConfig} right={rightConfig} view={view} />
-          )}
-        </QueryState>
-      )}
-    </QueryState>
+    <div className={styles.two}>
+      <ConfigPanel id={id} config={{ source: present, hash }} />
+      <Panel title={NAMES[absent]}>
+        <Missing agent={agent} source={absent} />
+      </Panel>
+    </div>
   );
 }
 
+/** One configuration as the server stores it. */
+function ConfigPanel({ id, config: { source, hash } }: { id: string; config: ConfigRef }) {
+  const query = useQuery(agentConfigQuery(id, source, hash));
+  return (
+    <Panel title={NAMES[source]} flush>
+      <QueryState query={query} what="this configuration" skeleton={<Skeleton lines={9} />}>
+        {(data) => <PlainConfig config={data} name={NAMES[source]} />}
+      </QueryState>
+    </Panel>
+  );
+}
+
+/** Shows the server's comparison; the UI does not parse or compare YAML. */
 function Compared({
   agent,
   left,
@@ -164,65 +163,57 @@ function Compared({
   view,
 }: {
   agent: AgentDetail;
-  left: ConfigDocument;
-  right: ConfigDocument;
+  left: ConfigRef;
+  right: ConfigRef;
   view: View;
 }) {
+  const { id } = agent.agent;
   const wide = useMediaQuery(WIDE);
-  // The server stores a comment in the place of a report that is above its limit.
-  const tooLarge =
-    right.body.startsWith('# the reported configuration is too large') ||
-    left.body.length + right.body.length > MAX_COMPARED_CHARACTERS;
-  const proof = right.source === 'effective' ? agent.proof : undefined;
-  const comparison = useMemo(
-    () => (tooLarge ? undefined : compareConfigs(left.body, right.body, proof)),
-    [left, right, tooLarge, proof],
-  );
-  const rows = useMemo(() => {
-    if (tooLarge) return [];
-    return comparison
-      ? diffRows(comparison.left, comparison.right)
-      : diffRows(plainLines(left.body), plainLines(right.body));
-  }, [comparison, left, right, tooLarge]);
+  const query = useQuery(agentConfigDiffQuery(id, left, right));
+  const comparison = query.data?.comparison;
+  const rows = useMemo(() => numberRows(comparison?.rows ?? []), [comparison]);
+  const effective = right.source === 'effective';
+  const tooLarge = comparison?.mode === 'too_large';
 
   if (tooLarge || view === 'plain') {
     return (
       <>
-        {tooLarge && proof && <ProofNote agent={agent} comparison={undefined} />}
+        {tooLarge && effective && <ProofNote agent={agent} comparison={comparison} />}
         {tooLarge && (
           <p className={styles.note}>These configurations are too large to compare here.</p>
         )}
         <div className={styles.two}>
-          {[left, right].map((config) => (
-            <Panel key={config.source} title={NAMES[config.source]} flush>
-              <PlainConfig config={config} name={NAMES[config.source]} />
-            </Panel>
-          ))}
+          <ConfigPanel id={id} config={left} />
+          <ConfigPanel id={id} config={right} />
         </div>
       </>
     );
   }
   const names = { left: NAMES[left.source], right: NAMES[right.source] };
   return (
-    <>
-      {right.source === 'effective' ? (
-        <ProofNote agent={agent} comparison={comparison} />
-      ) : (
-        <ComparisonNote comparison={comparison} />
+    <QueryState query={query} what="this comparison" skeleton={<Skeleton lines={9} />}>
+      {({ fromHash, toHash }) => (
+        <>
+          {comparison &&
+            (effective ? (
+              <ProofNote agent={agent} comparison={comparison} />
+            ) : (
+              <ComparisonNote comparison={comparison} />
+            ))}
+          <Panel
+            title={`${names.left} → ${names.right}`}
+            note={`${fromHash.slice(0, 7)} → ${toHash.slice(0, 7)}`}
+            flush
+          >
+            {view === 'side' ? (
+              <SideBySide rows={rows} names={names} wide={wide} />
+            ) : (
+              <CompactDiff rows={rows} names={names} effective={effective} />
+            )}
+          </Panel>
+        </>
       )}
-      <Panel
-        title={`${names.left} → ${names.right}`}
-        note={`${left.hash.slice(0, 7)} → ${right.hash.slice(0, 7)}`}
-        flush
-        className={right.source === 'effective' ? styles.report : undefined}
-      >
-        {view === 'side' ? (
-          <SideBySide rows={rows} names={names} wide={wide} />
-        ) : (
-          <CompactDiff rows={rows} names={names} effective={right.source === 'effective'} />
-        )}
-      </Panel>
-    </>
+    </QueryState>
   );
 }
 

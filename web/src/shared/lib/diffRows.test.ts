@@ -1,61 +1,30 @@
 import { expect, it } from 'vitest';
-import { type DiffRow, diffRows, hunksOf, plainLines } from './diffRows';
+import { hunksOf, numberRows } from './diffRows';
 
-const shape = (rows: readonly DiffRow[]) =>
-  rows.map((row) => [
-    row.kind,
-    row.left?.number,
-    row.left?.text,
-    row.right?.number,
-    row.right?.text,
+it('numbers the lines of each side separately', () => {
+  const rows = numberRows([
+    { kind: 'extra', to: 'first' },
+    { kind: 'same', from: '', to: '' },
+    { kind: 'removed', from: 'b' },
+    { kind: 'changed', from: 'c', to: 'C' },
   ]);
-
-it('alignsChangedLinesAndCountsBothSides', () => {
-  const rows = diffRows(plainLines('a\nb\nc\n'), plainLines('a\nB\nc\nd\n'));
-  expect(shape(rows)).toEqual([
-    ['same', 1, 'a', 1, 'a'],
-    ['changed', 2, 'b', 2, 'B'],
-    ['same', 3, 'c', 3, 'c'],
-    ['added', undefined, undefined, 4, 'd'],
+  expect(rows.map((row) => [row.left?.number, row.right?.number])).toEqual([
+    [undefined, 1],
+    [1, 2],
+    [2, undefined],
+    [3, 3],
   ]);
 });
 
-it('putsExtraLinesWhereTheCollectorHasThem', () => {
-  const right = [
-    { text: 'first', as: 'first', extra: true },
-    { text: 'A', as: 'a', extra: false },
-    { text: 'more', as: 'more', extra: true },
-    { text: 'c', as: 'c', extra: false },
-    { text: 'last', as: 'last', extra: true },
-  ];
-  expect(shape(diffRows(plainLines('a\nb\nc'), right))).toEqual([
-    ['extra', undefined, undefined, 1, 'first'],
-    ['same', 1, 'a', 2, 'A'],
-    ['removed', 2, 'b', undefined, undefined],
-    ['extra', undefined, undefined, 3, 'more'],
-    ['same', 3, 'c', 4, 'c'],
-    ['extra', undefined, undefined, 5, 'last'],
-  ]);
-});
-
-it('putsChangedLinesOfTheSameKeyOnOneHeight', () => {
-  const rows = diffRows(
-    plainLines('a:\n  gone: 1\n  x: 5s'),
-    plainLines('a:\n  x: 200ms\n  new: 2'),
+it('folds equal lines far from changes', () => {
+  const rows = numberRows(
+    Array.from({ length: 40 }, (_, index) => ({
+      kind: index === 20 ? 'changed' : 'same',
+      from: 'a',
+      to: 'b',
+    })),
   );
-  expect(shape(rows)).toEqual([
-    ['same', 1, 'a:', 1, 'a:'],
-    ['removed', 2, '  gone: 1', undefined, undefined],
-    ['changed', 3, '  x: 5s', 2, '  x: 200ms'],
-    ['added', undefined, undefined, 3, '  new: 2'],
-  ]);
-});
-
-it('foldsEqualLinesFarFromChanges', () => {
-  const text = Array.from({ length: 40 }, (_, index) => `line ${index}`);
-  const other = text.with(20, 'other');
-  const hunks = hunksOf(diffRows(plainLines(text.join('\n')), plainLines(other.join('\n'))));
-  expect(hunks.map((hunk) => [hunk.hidden, hunk.rows.length])).toEqual([
+  expect(hunksOf(rows).map((hunk) => [hunk.hidden, hunk.rows.length])).toEqual([
     [17, 7],
     [16, 0],
   ]);

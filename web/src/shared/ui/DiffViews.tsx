@@ -15,6 +15,8 @@ const SIGNS: Record<DiffRow['kind'], { left: string; right: string; word: string
   removed: { left: '−', right: '', word: 'only on this side' },
   added: { left: '', right: '+', word: 'added' },
   extra: { left: '', right: '·', word: 'added by the collector' },
+  omitted: { left: '−', right: '', word: 'not reported' },
+  uncertain: { left: '?', right: '?', word: 'may be the same value' },
 };
 
 /** Both configurations in full, lines of the same meaning on the same height. */
@@ -127,7 +129,8 @@ function ordered(rows: readonly DiffRow[]): { row: DiffRow; side: 'left' | 'righ
   for (const row of rows) {
     if (row.kind === 'same' || row.kind === 'extra') {
       flush();
-      result.push({ row, side: 'right' });
+      // A list entry that only moved has a row for each side; one column shows it once.
+      if (row.right) result.push({ row, side: 'right' });
       continue;
     }
     if (row.left) result.push({ row, side: 'left' });

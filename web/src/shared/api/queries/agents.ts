@@ -2,6 +2,9 @@ import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import { get } from '../client';
 import type { AgentListQuery, ConfigSource } from '../types';
 
+/** One of an agent's configurations, and its current hash. */
+export type ConfigRef = { source: ConfigSource; hash: string };
+
 export const agentKeys = {
   all: ['agents'] as const,
   lists: ['agents', 'list'] as const,
@@ -14,6 +17,8 @@ export const agentKeys = {
   events: (id: string) => ['agents', 'one', id, 'events'] as const,
   config: (id: string, source: ConfigSource, hash: string) =>
     ['agents', 'config', id, source, hash] as const,
+  configDiff: (id: string, from: ConfigRef, to: ConfigRef) =>
+    ['agents', 'config-diff', id, from, to] as const,
   components: (id: string, hash: string) => ['agents', 'components', id, hash] as const,
   explanation: (id: string, hash: string) => ['agents', 'one', id, 'explain', hash] as const,
 };
@@ -72,6 +77,20 @@ export function agentConfigQuery(id: string, source: ConfigSource, hash: string)
       source === 'effective'
         ? get('/agents/{id}/effective-config', { path: { id }, signal })
         : get('/agents/{id}/desired-config', { path: { id }, query: { which: source }, signal }),
+    staleTime: Number.POSITIVE_INFINITY,
+  });
+}
+
+/** The server's side-by-side comparison, cached by both hashes. */
+export function agentConfigDiffQuery(id: string, from: ConfigRef, to: ConfigRef) {
+  return queryOptions({
+    queryKey: agentKeys.configDiff(id, from, to),
+    queryFn: ({ signal }) =>
+      get('/agents/{id}/config-diff', {
+        path: { id },
+        query: { from: from.source, to: to.source, detail: 'rows' },
+        signal,
+      }),
     staleTime: Number.POSITIVE_INFINITY,
   });
 }
