@@ -64,7 +64,7 @@ class LogFormatterTest {
 
     private static LogRecord entry() {
         LogRecord entry = new LogRecord(Level.WARNING, "two\nlines");
-        entry.setLoggerName("dev.myriarch.delivery.opamp.session.OpampConversation");
+        entry.setLoggerName("dev.myriarch.opamp.Conversation");
         entry.setInstant(Instant.parse("2026-05-01T12:00:00Z"));
         return entry;
     }
