@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Creates the {@link SimulatedHost} of each host, with a {@link AgentDriver} for its supervisor and
- * one for its updater, if it has one. Immutable.
+ * Creates the {@link SimulatedHost} of each host, with an {@link AgentDriver} for its supervisor
+ * and one for its updater, if it has one. Immutable.
  */
 final class HostFactory {
     private final DriverContext context;

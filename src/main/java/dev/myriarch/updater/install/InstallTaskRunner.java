@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Runs the tasks that a {@link InstallStateMachine} selects, and reports the current step. Confined
- * to one thread and one attempt.
+ * Runs the tasks that an {@link InstallStateMachine} selects, and reports the current step.
+ * Confined to one thread and one attempt.
  */
 final class InstallTaskRunner {
     private static final Logger LOG = System.getLogger("dev.myriarch.updater");

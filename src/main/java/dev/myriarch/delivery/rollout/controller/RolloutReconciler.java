@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 
 /**
  * Advances every live rollout on each tick of the leader. To save work it remembers which rollouts
- * had nothing to do, and keeps an {@link TargetWorkQueue} or a {@link PagedTargetScan} for each
+ * had nothing to do, and keeps a {@link TargetWorkQueue} or a {@link PagedTargetScan} for each
  * large one. A new leader starts without that state and checks every rollout. Thread-safe.
  */
 final class RolloutReconciler {
@@ -56,7 +56,7 @@ final class RolloutReconciler {
     private final ReentrantLock starts = new ReentrantLock(true);
 
     private final Map<RolloutId, Quiet> quiet = new ConcurrentHashMap<>();
-    private final Map<RolloutId, TargetWorkQueue> agendas = new HashMap<>();
+    private final Map<RolloutId, TargetWorkQueue> workQueues = new HashMap<>();
     private final Map<RolloutId, PagedTargetScan> sweeps = new HashMap<>();
     private Optional<String> mark = Optional.empty();
 
@@ -116,20 +116,20 @@ final class RolloutReconciler {
         List<Moving> moving = views.moving(mark);
         List<RolloutId> ids = moving.stream().map(Moving::id).toList();
         quiet.keySet().retainAll(ids);
-        agendas.keySet().retainAll(ids);
+        workQueues.keySet().retainAll(ids);
         sweeps.keySet().retainAll(ids);
         for (Moving rollout : moving) {
             if (!rollout.news().isEmpty()) {
                 quiet.remove(rollout.id());
-                agenda(rollout.id()).hear(rollout.news());
+                workQueueOf(rollout.id()).hear(rollout.news());
             }
         }
         mark = moving.stream().map(Moving::mark).findFirst();
         return moving;
     }
 
-    private TargetWorkQueue agenda(RolloutId id) {
-        return agendas.computeIfAbsent(id, _ -> new TargetWorkQueue(PART));
+    private TargetWorkQueue workQueueOf(RolloutId id) {
+        return workQueues.computeIfAbsent(id, _ -> new TargetWorkQueue(PART));
     }
 
     private boolean isQuiet(Moving rollout) {
@@ -175,7 +175,7 @@ final class RolloutReconciler {
         if (scan.divides(bare)) {
             return scan.tick(bare, new Swept(views, id, bare.surroundings(), write));
         }
-        return agenda(id).divides(bare) ? decidePart(bare, begin) : decideWhole(bare);
+        return workQueueOf(id).divides(bare) ? decidePart(bare, begin) : decideWhole(bare);
     }
 
     private record Swept(
@@ -212,7 +212,7 @@ final class RolloutReconciler {
     }
 
     private Optional<Decision> decidePart(RolloutView bare, Instant begin) {
-        TargetWorkQueue workQueue = agenda(bare.rollout().id());
+        TargetWorkQueue workQueue = workQueueOf(bare.rollout().id());
         TargetWorkQueue.Part part =
                 workQueue.next(bare, begin, () -> views.statuses(bare.rollout()));
         RolloutView view = views.with(bare, part.agents());

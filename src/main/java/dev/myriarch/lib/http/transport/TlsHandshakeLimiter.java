@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
  */
 public final class TlsHandshakeLimiter {
     /**
-     * Fewer than the permits of one client among the {@code PreUpgradeConnectionLimiter}, who make
-     * room by closing the oldest connections: the very ones whose turn has come.
+     * Below the per-client limit of {@code PreUpgradeConnectionLimiter}. That limiter closes the
+     * oldest connections first, which are the next ones to get a handshake permit.
      */
     static final int MAX_WAITING = 200;
 
