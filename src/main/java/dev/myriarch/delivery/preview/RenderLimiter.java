@@ -28,7 +28,7 @@ public final class RenderLimiter {
     }
 
     /**
-     * @param rendering is told when its time is over
+     * @param rendering is notified when its time limit expires
      * @throws dev.myriarch.lib.base.MyriarchException when others take too long, or the server
      *     stops
      */

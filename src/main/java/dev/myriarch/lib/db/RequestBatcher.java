@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param <A> its result
  */
 public final class RequestBatcher<Q, A> {
-    /** So many requests are worth a call, whoever else is on the way. */
+    /** A batch of this size starts without waiting for more requests. */
     static final int ENOUGH = 64;
 
     /** A burst is complete when nobody has come for so long. */

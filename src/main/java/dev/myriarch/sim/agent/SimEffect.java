@@ -16,7 +16,7 @@ public sealed interface SimEffect {
     /** The agent ends its connection and opens another one at once. */
     record Reconnect() implements SimEffect {}
 
-    /** An updater wants an archive; whoever fetches it says how that went. */
+    /** An updater requests an archive. The driver downloads it and reports the result. */
     record Download(DownloadableFile file) implements SimEffect {}
 
     /** An updater has put another collector in the place of the one that runs. */

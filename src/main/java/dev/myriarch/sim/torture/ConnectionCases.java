@@ -47,7 +47,7 @@ final class ConnectionCases {
     private static final int MESSAGES = 40_000;
     private static final Duration SOON = Duration.ofSeconds(5);
 
-    /** In a crowd an agent may have to wait for its first answer. */
+    /** In a burst an agent may have to wait for its first response. */
     private static final Duration EVENTUALLY = Duration.ofMinutes(1);
 
     private ConnectionCases() {}
@@ -140,26 +140,26 @@ final class ConnectionCases {
     }
 
     /**
-     * What came of a crowd.
+     * The result of a burst of connections.
      *
      * @param lost what happened to those who were neither let in nor told when to come back
      */
-    private record Crowd(int in, int later, List<String> lost) {}
+    private record BurstResult(int in, int later, List<String> lost) {}
 
     private static CaseOutcome storm(ServerUnderTest server) {
-        Crowd crowd = rush(server, 1);
+        BurstResult burst = connectInBurst(server, 1);
         return CaseOutcome.of(
-                crowd.lost().isEmpty(),
+                burst.lost().isEmpty(),
                 "accepted %d, told %d when to retry%s"
                         .formatted(
-                                crowd.in(),
-                                crowd.later(),
-                                crowd.lost().isEmpty()
+                                burst.in(),
+                                burst.later(),
+                                burst.lost().isEmpty()
                                         ? ""
                                         : ", left %d without either (%s)"
                                                 .formatted(
-                                                        crowd.lost().size(),
-                                                        crowd.lost().getFirst())));
+                                                        burst.lost().size(),
+                                                        burst.lost().getFirst())));
     }
 
     private static CaseOutcome impatientStorm(ServerUnderTest server) throws IOException {
@@ -169,9 +169,9 @@ final class ConnectionCases {
             if (inside.answer().isEmpty()) {
                 return CaseOutcome.of(false, "did not answer before it began");
             }
-            Thread crowd = Thread.startVirtualThread(() -> rush(server, 5));
+            Thread burst = Thread.startVirtualThread(() -> connectInBurst(server, 5));
             int answered = 0;
-            while (crowd.isAlive()) {
+            while (burst.isAlive()) {
                 answered++;
                 inside.send(ServerUnderTest.heartbeat(uid, answered).build());
                 if (!(inside.hear(SOON) instanceof Heard.Message)) {
@@ -187,13 +187,13 @@ final class ConnectionCases {
      *
      * @param times that each tries at most
      */
-    private static Crowd rush(ServerUnderTest server, int times) {
+    private static BurstResult connectInBurst(ServerUnderTest server, int times) {
         int in = 0;
         int later = 0;
         List<String> lost = new ArrayList<>();
         try (ExecutorService agents = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Boolean>> all = new ArrayList<>();
-            for (int i = 0; i < server.crowd(); i++) {
+            for (int i = 0; i < server.burstSize(); i++) {
                 all.add(agents.submit(() -> come(server, times)));
             }
             for (Future<Boolean> each : all) {
@@ -210,7 +210,7 @@ final class ConnectionCases {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return new Crowd(in, later, lost);
+        return new BurstResult(in, later, lost);
     }
 
     /** False when it was told to come later. */

@@ -20,9 +20,9 @@ import java.util.concurrent.locks.LockSupport;
  * The server that the cases run against, with the helpers that they share.
  *
  * @param maxMessageBytes the largest message that the server claims to accept
- * @param crowd the number of agents that connect at once
+ * @param burstSize the number of agents that connect at once
  */
-record ServerUnderTest(Target target, int maxMessageBytes, int crowd) {
+record ServerUnderTest(Target target, int maxMessageBytes, int burstSize) {
     private static final long CAPABILITIES =
             AgentCapabilities.AgentCapabilities_ReportsStatus_VALUE
                     | AgentCapabilities.AgentCapabilities_AcceptsRemoteConfig_VALUE

@@ -47,11 +47,12 @@ public final class Torture {
      * Does everything to a server, one case after the other.
      *
      * @param maxMessageBytes the largest message that it says it takes
-     * @param crowd how many agents come at once
+     * @param burstSize the number of agents that connect at once
      * @param each gets every row as soon as it is there
      */
-    public static List<Row> run(Target target, int maxMessageBytes, int crowd, Consumer<Row> each) {
-        ServerUnderTest server = new ServerUnderTest(target, maxMessageBytes, crowd);
+    public static List<Row> run(
+            Target target, int maxMessageBytes, int burstSize, Consumer<Row> each) {
+        ServerUnderTest server = new ServerUnderTest(target, maxMessageBytes, burstSize);
         List<Row> rows = new ArrayList<>();
         for (TortureCase one : CASES) {
             CaseOutcome outcome = run(one, server);

@@ -67,7 +67,7 @@ public final class TlsHandshakeLimiter {
         return longestQueue().size() > (own == null ? 0 : own.size()) + 1;
     }
 
-    /** Asks for a permit for a first step. Whoever is answered with true must {@link #leave}. */
+    /** Requests a permit for a first step. A caller that gets true must call {@link #leave}. */
     synchronized CompletableFuture<Boolean> begin(String client) {
         if (free > 0) {
             return proceed();
@@ -92,7 +92,7 @@ public final class TlsHandshakeLimiter {
         return CompletableFuture.completedFuture(true);
     }
 
-    /** Hands the permit to whoever is next. */
+    /** Releases the permit to the next waiting handshake. */
     synchronized void leave() {
         if (!begun.isEmpty()) {
             begun.removeFirst().admitted().complete(true);
