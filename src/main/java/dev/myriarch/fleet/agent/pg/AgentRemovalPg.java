@@ -32,19 +32,19 @@ public final class AgentRemovalPg {
 
     /**
      * An agent that lost its connection while it tried a change stays until the rollout has judged
-     * it, because the change may have killed it. The lock keeps an agent that reconnects now.
+     * it, because the change may have killed it. The lock keeps an agent that reconnects now. No
+     * join: after a restart the statistics know of no offline agent, and the planner would nest two
+     * scans.
      */
     private static final String DUE =
             """
-            SELECT id FROM agents JOIN (
-              SELECT id, seconds FROM unnest(?::text[], ?::integer[]) AS fleet (name, seconds)
-              JOIN agents ON fleet_name = name AND NOT online
-              UNION ALL
-              SELECT id, %1$d FROM agents WHERE kind = 'read_only_collector' AND NOT online
-                AND (identifying || non_identifying) -> 'k8s.pod.name' IS NOT NULL) AS retention USING (id)
-            CROSS JOIN LATERAL (
-              SELECT GREATEST(last_seen_at, disconnected_at, created_at) AS since) AS offline
-            WHERE NOT online AND GREATEST(
+            SELECT id FROM agents CROSS JOIN LATERAL (
+              SELECT GREATEST(last_seen_at, disconnected_at, created_at) AS since,
+                LEAST((?::integer[])[array_position(?::text[], fleet_name)],
+                  CASE WHEN kind = 'read_only_collector'
+                    AND (identifying || non_identifying) -> 'k8s.pod.name' IS NOT NULL THEN %1$d END) AS seconds) AS offline
+            WHERE NOT online AND (fleet_name = ANY (?) OR kind = 'read_only_collector')
+              AND seconds IS NOT NULL AND GREATEST(
                 since + seconds * interval '1 second',
                 CASE WHEN short_runs >= %2$d THEN since + interval '%3$d seconds' END,
                 CASE WHEN disconnect_cause IN ('replica_stopped', 'replica_lost')
@@ -95,6 +95,7 @@ public final class AgentRemovalPg {
      */
     public List<AgentId> removeDue(Map<String, Duration> retention, Instant now) {
         List<Map.Entry<String, Duration>> fleets = List.copyOf(retention.entrySet());
+        List<String> names = fleets.stream().map(Map.Entry::getKey).toList();
         List<Integer> seconds =
                 fleets.stream()
                         .map(fleet ->
@@ -106,8 +107,9 @@ public final class AgentRemovalPg {
                             DUE,
                             parameters ->
                                     parameters
-                                            .texts(fleets.stream().map(Map.Entry::getKey).toList())
                                             .integers(seconds)
+                                            .texts(names)
+                                            .texts(names)
                                             .instant(startedAt)
                                             .instant(now),
                             row -> row.uuid("id"));

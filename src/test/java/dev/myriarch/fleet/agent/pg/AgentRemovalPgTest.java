@@ -7,6 +7,7 @@ import dev.myriarch.fleet.agent.AgentEventType;
 import dev.myriarch.fleet.agent.AgentQuery;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -102,6 +103,29 @@ class AgentRemovalPgTest {
         assertThat(removedAfter(1)).containsExactly(gone);
         assertThat(removedAfter(13)).containsExactly(readOnlyPod);
         assertThat(removedAfter(1000)).isEmpty();
+    }
+
+    @Test
+    void aFleetThatJustWentOfflineIsReadOnce() {
+        int agents = 600;
+        AgentPopulation.fill(DATABASE, agents);
+        for (String sql :
+                List.of(
+                        "ALTER TABLE agents SET (autovacuum_enabled = FALSE)",
+                        "UPDATE agents SET online = TRUE, fleet_name = 'pods'",
+                        "ANALYZE agents",
+                        "UPDATE agents SET online = FALSE, disconnect_cause = 'replica_stopped'")) {
+            int _ = DATABASE.update(sql, Jdbc.Binder.NONE);
+        }
+
+        long rows =
+                RowsRead.during(
+                        DATABASE,
+                        each ->
+                                assertThat(new AgentRemovalPg(each, now).removeDue(RETENTION, now))
+                                        .isEmpty());
+
+        assertThat(rows).isLessThan(5L * agents);
     }
 
     @Test
