@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -42,6 +43,7 @@ final class ScaleProbe implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, List<Double>> times = new TreeMap<>();
     private final Map<String, List<Double>> ofReplicas = new TreeMap<>();
+    private final List<Double> onceConnected = new CopyOnWriteArrayList<>();
     private final Thread thread;
     private int failures;
 
@@ -97,19 +99,22 @@ final class ScaleProbe implements AutoCloseable {
      *
      * @return why it failed
      */
-    private static Optional<String> fetch(URI address) {
+    private Optional<String> fetch(URI address) {
         try {
             HttpURLConnection request =
                     (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
             request.setConnectTimeout(PATIENCE_MILLIS);
             request.setReadTimeout(PATIENCE_MILLIS);
             request.setRequestProperty("Authorization", "Bearer " + ClusterUnderTest.TOKEN);
+            request.connect();
+            long connected = System.nanoTime();
             if (request.getResponseCode() != 200) {
                 return Optional.of("status " + request.getResponseCode());
             }
             try (InputStream body = request.getInputStream()) {
                 body.transferTo(OutputStream.nullOutputStream());
             }
+            onceConnected.add((System.nanoTime() - connected) / 1e6);
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(e.toString());
@@ -135,6 +140,11 @@ final class ScaleProbe implements AutoCloseable {
                             .toList();
             if (!ofApi.isEmpty()) {
                 slowest.put("all requests to the API, p99 in ms", percentile(ofApi, 0.99));
+            }
+            if (!onceConnected.isEmpty()) {
+                slowest.put(
+                        "all pages without the TLS handshake, p99 in ms",
+                        percentile(onceConnected, 0.99));
             }
             // Idle replicas must not hide a busy one.
             slowest.put(
