@@ -20,7 +20,6 @@ import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.EventBus;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
-import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.AgentFacetsDto;
@@ -62,9 +61,7 @@ public final class AgentsCapability implements Capability {
         AgentStorePg agents = core.stores().inventory().agents();
         AssignmentService assignment = core.repository().assignment();
         releases = new ReleaseStorePg(core.database());
-        AdmissionDelays delays =
-                new AdmissionDelays(
-                        new KeyValueStorePg(core.database(), core.clock()), core.clock());
+        AdmissionDelays delays = core.admissionDelays();
         startGrace = () -> StartingCollectorsPg.grace(core.clock().instant(), delays.last());
         handlers =
                 new AgentHandlers(

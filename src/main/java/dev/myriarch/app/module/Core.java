@@ -28,6 +28,7 @@ import dev.myriarch.lib.metrics.JvmMetrics;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.cluster.AdmissionDelays;
 import dev.myriarch.platform.cluster.EventBus;
 import dev.myriarch.platform.cluster.Leadership;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
@@ -141,6 +142,11 @@ public record Core(
                         source, snapshot, assignment, baselines, syncer, new RenderLimiter(clock)),
                 versions,
                 tracer);
+    }
+
+    /** Each caller gets its own cache of the shared value. */
+    AdmissionDelays admissionDelays() {
+        return new AdmissionDelays(new KeyValueStorePg(database(), clock()), clock());
     }
 
     private static Versions versions(Ground ground, Stores stores, ActiveSnapshot snapshot) {

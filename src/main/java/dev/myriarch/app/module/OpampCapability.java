@@ -104,7 +104,7 @@ public final class OpampCapability implements Capability {
                         server::flushEvents));
         jobs.start(Job.everywhere("agent-credentials", CREDENTIALS, server::checkCredentials));
         jobs.start(Job.everywhere("owed-pushes", OWED_PUSHES, server::retryPushes));
-        AdmissionDelays delays = new AdmissionDelays(keys, core.clock());
+        AdmissionDelays delays = core.admissionDelays();
         jobs.start(
                 Job.everywhere(
                         "admission-delays",

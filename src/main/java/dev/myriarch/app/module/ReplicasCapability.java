@@ -3,6 +3,7 @@ package dev.myriarch.app.module;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.app.settings.Version;
 import dev.myriarch.delivery.opamp.OpampServer;
+import dev.myriarch.platform.cluster.AdmissionDelays;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
@@ -34,6 +35,7 @@ public final class ReplicasCapability implements Capability {
     private final Duration interval;
     private final ReplicaFailureDetector detector;
     private final StaleTimestampGuard timestamps;
+    private final AdmissionDelays delays;
 
     public ReplicasCapability(
             ServerSettings settings, Core core, OpampServer opamp, Lifecycle lifecycle) {
@@ -43,6 +45,7 @@ public final class ReplicasCapability implements Capability {
         this.lifecycle = lifecycle;
         this.replicas = core.stores().replicas();
         this.startedAt = core.clock().instant();
+        this.delays = core.admissionDelays();
         ServerSettings.Timings timings = settings.timings();
         Duration third = timings.replicaTimeout().dividedBy(3);
         this.interval = third.compareTo(LONGEST_LOOK) < 0 ? third : LONGEST_LOOK;
@@ -101,7 +104,7 @@ public final class ReplicasCapability implements Capability {
 
     private void sweep() {
         if (timestamps.areComparable()) {
-            opamp.sweep();
+            opamp.sweep(delays.last());
         }
     }
 

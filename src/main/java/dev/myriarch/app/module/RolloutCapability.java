@@ -126,9 +126,7 @@ public final class RolloutCapability implements Capability {
         this.settings = settings;
         this.authors = AuthorAliases.of(settings.authorAliases());
         this.core = core;
-        this.admissionDelays =
-                new AdmissionDelays(
-                        new KeyValueStorePg(core.database(), core.clock()), core.clock());
+        this.admissionDelays = core.admissionDelays();
         this.lifecycle = lifecycle;
         RolloutViewsPg views = new RolloutViewsPg(core.database());
         RolloutStorePg rollouts = new RolloutStorePg(core.database());

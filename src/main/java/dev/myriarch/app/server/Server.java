@@ -84,6 +84,7 @@ public final class Server {
                         clients,
                         readOnly.readOnly(),
                         lifecycle);
+        tls.ifPresent(identity -> identity.throttleHandshakesWhile(opamp.server()::isOverloaded));
         ArtifactCapability artifacts = new ArtifactCapability(settings, core, lifecycle);
         InstallCapability install =
                 new InstallCapability(

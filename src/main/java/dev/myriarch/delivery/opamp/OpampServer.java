@@ -44,6 +44,9 @@ public final class OpampServer implements AutoCloseable {
     /** Agents that one bus event names. */
     private static final int CHUNK = 100;
 
+    /** While replicas delay agents, a silent one is offline after this many times the usual. */
+    private static final int OVERLOAD_GRACE = 3;
+
     private static final Duration DRAIN_STEP = Duration.ofMillis(100);
     private static final int DRAIN_STEPS_PER_SECOND = 10;
 
@@ -111,6 +114,11 @@ public final class OpampServer implements AutoCloseable {
         return admission.lastDelay();
     }
 
+    /** Whether so many reports are queued that most new agents are rejected. */
+    public boolean isOverloaded() {
+        return manager.backpressure().isOverloaded();
+    }
+
     /** Writes when agents were heard last, and forgets agents that stopped polling. */
     public void flushLastSeen() {
         Instant silent = ports.clock().instant().minus(settings.offlineAfter());
@@ -168,14 +176,20 @@ public final class OpampServer implements AutoCloseable {
         manager.toReadAgain(due).forEach(this::push);
     }
 
-    /** Leader: agents that were not heard for too long are offline. */
-    public void sweep() {
+    /**
+     * Leader: agents that were not heard for too long are offline.
+     *
+     * @param lastDelay when any replica last delayed an agent, whose silence may then be our fault
+     */
+    public void sweep(Instant lastDelay) {
         Instant now = ports.clock().instant();
-        String text = "nothing was heard for " + settings.offlineAfter().toSeconds() + " s";
+        boolean delayed = lastDelay.isAfter(now.minus(settings.offlineAfter()));
+        Duration silence = settings.offlineAfter().multipliedBy(delayed ? OVERLOAD_GRACE : 1);
+        String text = "nothing was heard for " + silence.toSeconds() + " s";
         Map<String, String> details = Map.of("cause", DisconnectCause.NETWORK.text());
         publish(
                 store.markStaleOffline(
-                        now.minus(settings.offlineAfter()),
+                        now.minus(silence),
                         now,
                         id ->
                                 AgentEventType.DISCONNECTED.event(

@@ -328,7 +328,7 @@ class OpampServerServerTest {
 
         clock.advance(Duration.ofSeconds(91));
         replica.server.flushLastSeen();
-        replica.server.sweep();
+        replica.server.sweep(Instant.EPOCH);
         assertThat(agent().connection().cause()).contains(DisconnectCause.NETWORK);
         answer(post(message(99).build().toByteArray(), "identity"));
         assertThat(agent().connection().online()).isTrue();

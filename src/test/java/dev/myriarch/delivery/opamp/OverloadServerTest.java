@@ -155,10 +155,26 @@ class OverloadServerTest {
                     .as("a heartbeat does not wait for a permit, which times out after 30 s")
                     .isLessThan(Duration.ofSeconds(25));
             replica.server.flushLastSeen();
-            replica.server.sweep();
+            replica.server.sweep(Instant.EPOCH);
             assertThat(known().connection().online()).isTrue();
             assertThat(known().reported().healthy()).contains(true);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anAgentThatCannotGetThroughIsOfflineLater(OpampTransport transport) throws Exception {
+        TestReplica replica = replica(5);
+        sender(replica, transport).send(starting(KNOWN));
+        replica.server.flushLastSeen();
+
+        clock.advance(Duration.ofSeconds(260));
+        replica.server.sweep(clock.instant().minusSeconds(80));
+        assertThat(known().connection().online()).isTrue();
+
+        clock.advance(Duration.ofSeconds(11));
+        replica.server.sweep(clock.instant());
+        assertThat(known().connection().online()).isFalse();
     }
 
     /** New agents take all permits, and keep them until the test ends. */

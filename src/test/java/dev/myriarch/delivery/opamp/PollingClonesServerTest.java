@@ -256,7 +256,7 @@ class PollingClonesServerTest {
             if (random.nextInt(4) == 0) {
                 first.server.flushLastSeen();
                 second.server.flushLastSeen();
-                first.server.sweep();
+                first.server.sweep(Instant.EPOCH);
             }
         }
         assertThat(events(ID)).doesNotContain("identity_conflict");

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -64,6 +65,11 @@ public final class TlsIdentity {
     /** When the certificate in use expires. Reads no file. */
     public Instant expiresAt() {
         return current.expiresAt();
+    }
+
+    /** See {@link TlsHandshakeLimiter#throttleWhile}. */
+    public void throttleHandshakesWhile(BooleanSupplier overloaded) {
+        handshakeLimiter.throttleWhile(overloaded);
     }
 
     /** TLS over an accepted connection. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -27,6 +28,11 @@ public final class TlsHandshakeLimiter {
 
     /** A peer that has waited longer may give up before its request is answered. */
     static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+    /** While the server is overloaded, a new handshake waits this many times its duration. */
+    private static final int PAUSE_FACTOR = 9;
+
+    static final Duration MAX_PAUSE = Duration.ofMillis(250);
 
     /** A handshake was not begun because too many others wait. */
     public static final class BusyException extends IOException {
@@ -47,6 +53,8 @@ public final class TlsHandshakeLimiter {
 
     private int waiting;
     private int free;
+    private volatile BooleanSupplier overloaded = () -> false;
+    private volatile long lastFirstStepNanos;
 
     /** With a permit for each core. */
     public TlsHandshakeLimiter() {
@@ -56,6 +64,28 @@ public final class TlsHandshakeLimiter {
     TlsHandshakeLimiter(int permits, LongSupplier nanoTime) {
         this.free = permits;
         this.nanoTime = nanoTime;
+    }
+
+    /**
+     * While the condition holds, new handshakes get about a tenth of the CPU. An overloaded server
+     * rejects most of their requests, and needs the CPU for the clients that it has admitted.
+     */
+    public void throttleWhile(BooleanSupplier condition) {
+        overloaded = condition;
+    }
+
+    /** How long a new handshake waits, with its permit, before its first step. */
+    Duration pause() {
+        return overloaded.getAsBoolean()
+                ? Duration.ofNanos(Math.min(MAX_PAUSE.toNanos(), PAUSE_FACTOR * lastFirstStepNanos))
+                : Duration.ZERO;
+    }
+
+    /** Runs the step with the key exchange and the signature. The caller has a permit. */
+    void runFirstStep(Runnable step) {
+        long start = nanoTime.getAsLong();
+        step.run();
+        lastFirstStepNanos = nanoTime.getAsLong() - start;
     }
 
     /** When it is full, there is still room at the expense of a client that has more waiting. */

@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -101,12 +102,8 @@ public final class TlsTransport implements Transport {
             if (!(begun ? handshakeLimiter.proceed() : handshakeLimiter.begin(client())).join()) {
                 throw new TlsHandshakeLimiter.BusyException();
             }
-            begun = true;
             try {
-                // A connection that timed out or was displaced at the gate needs no handshake.
-                if (!woken) {
-                    task.run();
-                }
+                runStep(task);
             } finally {
                 handshakeLimiter.leave();
             }
@@ -115,6 +112,23 @@ public final class TlsTransport implements Transport {
             }
         }
         return engine.getHandshakeStatus();
+    }
+
+    /** Skips the step of a connection that timed out or was displaced while it waited. */
+    private void runStep(Runnable step) {
+        if (woken) {
+            return;
+        }
+        if (begun) {
+            step.run();
+            return;
+        }
+        begun = true;
+        long pause = handshakeLimiter.pause().toNanos();
+        if (pause > 0) {
+            LockSupport.parkNanos(this, pause);
+        }
+        handshakeLimiter.runFirstStep(step);
     }
 
     private HandshakeStatus wrapOne(SSLEngine engine) throws IOException {

@@ -179,7 +179,7 @@ class DatabaseOutageServerTest {
         database.setAway(false);
         clock.advance(Duration.ofSeconds(91));
         replica.server.flushLastSeen();
-        replica.server.sweep();
+        replica.server.sweep(Instant.EPOCH);
         assertThat(agent().connection().online()).isFalse();
         assertThat(agent().connection().cause()).contains(DisconnectCause.NETWORK);
     }

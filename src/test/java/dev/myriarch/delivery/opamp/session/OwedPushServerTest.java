@@ -185,7 +185,7 @@ class OwedPushServerTest {
     void aPushBringsNoAgentOnlineOfWhichOnlyTheSocketLives() throws Exception {
         TestReplica.Socket socket = agent(1);
         clock.advance(SessionRefresh.EVERY);
-        replica.server.sweep();
+        replica.server.sweep(Instant.EPOCH);
         desireConfig(1);
 
         replica.server.resume();

@@ -2,8 +2,10 @@ package dev.myriarch.lib.http.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +50,20 @@ final class TlsHandshakeLimiterTest {
 
         assertThat(begun).isCompletedWithValue(true);
         assertThat(crowd).noneMatch(CompletableFuture::isDone);
+    }
+
+    @Test
+    void newHandshakesGetATenthOfTheTimeOnlyUnderOverload() {
+        AtomicBoolean overloaded = new AtomicBoolean();
+        handshakeLimiter.throttleWhile(overloaded::get);
+        handshakeLimiter.runFirstStep(() -> now += Duration.ofMillis(2).toNanos());
+        assertThat(handshakeLimiter.pause()).isZero();
+
+        overloaded.set(true);
+        assertThat(handshakeLimiter.pause()).isEqualTo(Duration.ofMillis(18));
+
+        handshakeLimiter.runFirstStep(() -> now += Duration.ofSeconds(3).toNanos());
+        assertThat(handshakeLimiter.pause()).isEqualTo(TlsHandshakeLimiter.MAX_PAUSE);
     }
 
     @Test

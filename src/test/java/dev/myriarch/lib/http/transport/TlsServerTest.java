@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -169,6 +170,26 @@ class TlsServerTest {
                 handshakeLimiter.leave();
             }
             assertThat(get(client, server).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void anOverloadedServerDelaysAHandshakeAndCompletesIt() throws Exception {
+        TlsFiles files = TlsFiles.in(folder);
+        AtomicLong clock = new AtomicLong();
+        TlsHandshakeLimiter handshakeLimiter = new TlsHandshakeLimiter(1, clock::get);
+        handshakeLimiter.runFirstStep(() -> clock.addAndGet(Duration.ofSeconds(1).toNanos()));
+        TlsIdentity identity =
+                new TlsIdentity(files.settings(), InstantSource.system(), handshakeLimiter);
+        AtomicInteger pauses = new AtomicInteger();
+        identity.throttleHandshakesWhile(() -> pauses.incrementAndGet() > 0);
+        try (TestServer server =
+                        TestServer.start(HttpLimits.defaults(), identity, TlsServerTest::echo);
+                HttpClient client = http(files.client())) {
+            assertThat(get(client, server).statusCode()).isEqualTo(200);
+            assertThat(get(client, server).statusCode()).isEqualTo(200);
+
+            assertThat(pauses).as("only the first step of a connection waits").hasValue(1);
         }
     }
 
