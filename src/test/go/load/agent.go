@@ -1,10 +1,8 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"net/http"
-	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -15,17 +13,13 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-const (
-	collectorCapabilities = 0x1 | 0x2 | 0x4 | 0x800 | 0x1000 | 0x2000
-	updaterCapabilities   = 0x1 | 0x800 | 0x2000
-)
+const collectorCapabilities = 0x1 | 0x2 | 0x4 | 0x800 | 0x1000 | 0x2000
 
 // agent is one connection: what a supervisor says, without the supervisor.
 type agent struct {
 	load       *load
 	uid        []byte
 	name       string
-	updater    bool
 	socket     *websocket.Conn
 	poller     *poller
 	writing    sync.Mutex
@@ -34,28 +28,22 @@ type agent struct {
 	configured atomic.Bool
 }
 
-func newAgent(l *load, number int, updater bool) *agent {
+func newAgent(l *load, number int) *agent {
 	uid := uuid.Must(uuid.NewV7())
-	return &agent{load: l, uid: uid[:], name: fmt.Sprintf("load-%d", number), updater: updater}
+	return &agent{load: l, uid: uid[:], name: fmt.Sprintf("load-%d", number)}
 }
 
 // dial connects and registers; a refusal with Retry-After is waited for, as agents do.
 func (a *agent) dial(dialer *websocket.Dialer, url, token string) error {
-	for {
+	for failures := 0; ; failures++ {
 		socket, response, err := dialer.Dial(url, http.Header{"Authorization": {"Bearer " + token}})
 		if err == nil {
 			a.socket = socket
 			break
 		}
-		if response == nil || !errors.Is(err, websocket.ErrBadHandshake) {
+		if err := a.load.awaitRetry(response, err, failures); err != nil {
 			return err
 		}
-		if response.StatusCode != 429 && response.StatusCode != 503 {
-			return fmt.Errorf("refused with %d", response.StatusCode)
-		}
-		a.load.refused.Add(1)
-		seconds, _ := strconv.Atoi(response.Header.Get("Retry-After"))
-		time.Sleep(time.Duration(seconds)*time.Second + a.load.jitter())
 	}
 	if err := a.send(a.introduction()); err != nil {
 		return err
@@ -69,13 +57,9 @@ func text(key, value string) *protobufs.KeyValue {
 }
 
 func (a *agent) introduction() *protobufs.AgentToServer {
-	service := "otelcol"
-	if a.updater {
-		service = "myriarch-updater"
-	}
 	return &protobufs.AgentToServer{
 		AgentDescription: &protobufs.AgentDescription{
-			IdentifyingAttributes:    []*protobufs.KeyValue{text("service.name", service), text("service.version", "0.149.0")},
+			IdentifyingAttributes:    []*protobufs.KeyValue{text("service.name", "otelcol"), text("service.version", "0.149.0")},
 			NonIdentifyingAttributes: []*protobufs.KeyValue{text("os.type", "linux"), text("host.arch", "amd64"), text("host.name", a.name)},
 		},
 		Health: &protobufs.ComponentHealth{Healthy: true, Status: "StatusOK"},
@@ -89,9 +73,6 @@ func (a *agent) send(message *protobufs.AgentToServer) error {
 	message.SequenceNum = a.sequence
 	a.sequence++
 	message.Capabilities = collectorCapabilities
-	if a.updater {
-		message.Capabilities = updaterCapabilities
-	}
 	framed, err := proto.MarshalOptions{}.MarshalAppend([]byte{0}, message)
 	if err != nil {
 		return err

@@ -5,10 +5,13 @@ package main
 import (
 	"flag"
 	"fmt"
+	"math"
 	"math/rand"
 	"net"
+	"net/http"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -18,18 +21,41 @@ import (
 )
 
 type load struct {
-	pid       int
-	polling   bool
-	agents    []*agent
-	refused   atomic.Int64
-	lost      atomic.Int64
-	errors    atomic.Int64
-	measuring atomic.Bool
-	mu        sync.Mutex
-	latencies []time.Duration
+	pid        int
+	polling    bool
+	agents     []*agent
+	refused    atomic.Int64
+	unanswered atomic.Int64
+	lost       atomic.Int64
+	errors     atomic.Int64
+	measuring  atomic.Bool
+	mu         sync.Mutex
+	latencies  []time.Duration
 }
 
-func (l *load) jitter() time.Duration { return time.Duration(rand.Int63n(int64(time.Second))) }
+// maxFailures in a row take about a quarter of an hour.
+const maxFailures = 25
+
+// awaitRetry waits as a supervisor does: for Retry-After, or with exponential backoff when there
+// was no response. It returns an error when a retry would not help.
+func (l *load) awaitRetry(response *http.Response, failure error, failures int) error {
+	if response == nil {
+		if failures >= maxFailures {
+			return failure
+		}
+		l.unanswered.Add(1)
+		seconds := min(60, 0.5*math.Pow(1.5, float64(failures))) * (0.5 + rand.Float64())
+		time.Sleep(time.Duration(seconds * float64(time.Second)))
+		return nil
+	}
+	if response.StatusCode != http.StatusTooManyRequests && response.StatusCode != http.StatusServiceUnavailable {
+		return fmt.Errorf("refused with %d", response.StatusCode)
+	}
+	l.refused.Add(1)
+	seconds, _ := strconv.Atoi(response.Header.Get("Retry-After"))
+	time.Sleep(time.Duration((float64(seconds) + rand.Float64()) * float64(time.Second)))
+	return nil
+}
 
 func (l *load) measure(latency time.Duration) {
 	if l.measuring.Load() {
@@ -44,122 +70,76 @@ func main() {
 	token := flag.String("token", "", "enrollment token")
 	pid := flag.Int("pid", 0, "of the server's process")
 	collectors := flag.Int("collectors", 2000, "agents that take configurations")
-	updaters := flag.Int("updaters", 0, "agents that take none")
-	dialers := flag.Int("dialers", 16, "connections that are opened at the same time")
-	between := flag.Duration("between", 0, "least time from one new agent to the next")
+	between := flag.Duration("between", 0, "time from one new agent to the next; by default all connect at once")
 	perSecond := flag.Float64("heartbeats", 2, "of each agent in a second")
 	warmUp := flag.Duration("warm-up", 15*time.Second, "heartbeats before the measurement")
 	measured := flag.Duration("measure", 30*time.Second, "length of the measurement")
 	name := flag.String("name", "", "of the server, in the output")
 	polling := flag.Bool("polling", false, "each message is an HTTP request")
+	report := flag.String("report", "", "a gzipped OTLP metrics request: measure again while each agent sends it every 30 s")
+	reportConnections := flag.Int("report-connections", math.MaxInt, "most connections for those reports")
 	flag.Parse()
 	l := &load{pid: *pid, polling: *polling}
-	fmt.Printf("%s, %d + %d agents\n", *name, *collectors, *updaters)
-	before := rssKilobytes(*pid)
-	if err := l.connect(strings.Replace(*url, "http", "ws", 1)+"/v1/opamp", *token, *collectors, *updaters, *dialers, *between); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
+	fmt.Printf("%s, %d agents\n", *name, *collectors)
+	for i := range *collectors {
+		l.agents = append(l.agents, newAgent(l, i))
 	}
+	l.connect(*url+"/v1/opamp", *token, *between, time.Duration(float64(time.Second) / *perSecond))
+	fmt.Printf("  memory after enrolling: %d MB\n", statusKilobytes(*pid, "VmRSS")/1024)
 	if *measured > 0 {
-		l.heartbeats(*perSecond, *warmUp, *measured)
+		l.measureHeartbeats("heartbeats", *warmUp, *measured)
 	}
-	after := rssKilobytes(*pid)
-	fmt.Printf("  memory: %d MB before the connections, %d MB now, %.1f kB a connection\n",
-		before/1024, after/1024, float64(after-before)/float64(len(l.agents)))
+	if *report != "" {
+		reports, err := newTelemetry(*report, *url, *token)
+		exitOn(err)
+		reports.start(l.agents, *reportConnections)
+		l.measureHeartbeats("with self-telemetry", *warmUp, *measured)
+		fmt.Printf("  self-telemetry reports: %d accepted, %d failed\n", reports.accepted.Load(), reports.failed.Load())
+	}
+	fmt.Printf("  peak memory: %d MB\n", statusKilobytes(*pid, "VmHWM")/1024)
 	fmt.Printf("  lost connections %d, error answers %d\n", l.lost.Load(), l.errors.Load())
 }
 
-// connect opens all connections and waits until every collector has its configuration.
-func (l *load) connect(url, token string, collectors, updaters, dialers int, between time.Duration) error {
-	for i := range collectors + updaters {
-		l.agents = append(l.agents, newAgent(l, i, i >= collectors))
+func exitOn(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
 	}
+}
+
+// connect starts all agents and waits until each has its configuration.
+func (l *load) connect(url, token string, between, heartbeat time.Duration) {
 	start, cpu := time.Now(), cpuSeconds(l.pid)
 	dialer := &websocket.Dialer{
 		HandshakeTimeout: 45 * time.Second, ReadBufferSize: 1024, WriteBufferSize: 1024,
 		NetDial: (&net.Dialer{Timeout: 45 * time.Second}).Dial, TLSClientConfig: anyCertificate,
 	}
-	work, failures := make(chan *agent), make(chan error, dialers)
-	var dialing sync.WaitGroup
-	for range dialers {
-		dialing.Go(func() {
-			for a := range work {
-				var err error
-				if l.polling {
-					err = a.beginPolling(strings.Replace(url, "ws", "http", 1), token)
-				} else {
-					err = a.dial(dialer, url, token)
-				}
-				if err != nil {
-					failures <- err
-					return
-				}
+	for i, a := range l.agents {
+		time.Sleep(time.Until(start.Add(time.Duration(i) * between)))
+		go func() {
+			if l.polling {
+				exitOn(a.beginPolling(url, token))
+			} else {
+				exitOn(a.dial(dialer, strings.Replace(url, "http", "ws", 1), token))
 			}
-		})
-	}
-	go func() {
-		for i, a := range l.agents {
-			time.Sleep(time.Until(start.Add(time.Duration(i) * between)))
-			work <- a
-		}
-		close(work)
-	}()
-	done := make(chan struct{})
-	go func() { dialing.Wait(); close(done) }()
-	select {
-	case err := <-failures:
-		return err
-	case <-done:
-	}
-	connected := time.Since(start)
-	// A server that had too much to do is reminded, as by the heartbeat of an agent.
-	for missing := l.unconfigured(collectors); len(missing) > 0; missing = l.unconfigured(collectors) {
-		time.Sleep(500 * time.Millisecond)
-		for _, a := range missing {
-			if !a.configured.Load() {
-				time.Sleep(10 * time.Millisecond)
-				_ = a.heartbeat()
+			time.Sleep(time.Duration(rand.Int63n(int64(heartbeat))))
+			for ticks := time.Tick(heartbeat); a.heartbeat() == nil; {
+				<-ticks
 			}
+		}()
+	}
+	for slices.ContainsFunc(l.agents, func(a *agent) bool { return !a.configured.Load() }) {
+		if time.Since(start) > 20*time.Minute {
+			exitOn(fmt.Errorf("not all agents have a configuration after 20 minutes; %d lost their connection", l.lost.Load()))
 		}
+		time.Sleep(100 * time.Millisecond)
 	}
 	used := cpuSeconds(l.pid) - cpu
-	fmt.Printf("  connected in %.1f s (%d refusals with Retry-After), configured in %.1f s, %.2f ms CPU each\n",
-		connected.Seconds(), l.refused.Load(), time.Since(start).Seconds(), 1000*used/float64(len(l.agents)))
-	return nil
+	fmt.Printf("  enrolled: %.2f ms CPU each, in %.0f s; %d refusals with Retry-After, %d attempts without a response\n",
+		1000*used/float64(len(l.agents)), time.Since(start).Seconds(), l.refused.Swap(0), l.unanswered.Swap(0))
 }
 
-func (l *load) unconfigured(collectors int) []*agent {
-	var missing []*agent
-	for _, a := range l.agents[:collectors] {
-		if !a.configured.Load() {
-			missing = append(missing, a)
-		}
-	}
-	return missing
-}
-
-// heartbeats lets every agent speak at a steady pace.
-func (l *load) heartbeats(perSecond float64, warmUp, measured time.Duration) {
-	stop := make(chan struct{})
-	var speaking sync.WaitGroup
-	pause := time.Duration(float64(time.Second) / perSecond)
-	for _, a := range l.agents {
-		speaking.Go(func() {
-			time.Sleep(time.Duration(rand.Int63n(int64(pause))))
-			ticks := time.NewTicker(pause)
-			defer ticks.Stop()
-			for {
-				select {
-				case <-stop:
-					return
-				case <-ticks.C:
-					if a.heartbeat() != nil {
-						return
-					}
-				}
-			}
-		})
-	}
+func (l *load) measureHeartbeats(name string, warmUp, measured time.Duration) {
 	time.Sleep(warmUp)
 	l.measuring.Store(true)
 	start, cpu, own := time.Now(), cpuSeconds(l.pid), cpuSeconds(os.Getpid())
@@ -168,15 +148,14 @@ func (l *load) heartbeats(perSecond float64, warmUp, measured time.Duration) {
 	own = cpuSeconds(os.Getpid()) - own
 	l.measuring.Store(false)
 	l.mu.Lock()
-	latencies := slices.Clone(l.latencies)
+	latencies := l.latencies
+	l.latencies = nil
 	l.mu.Unlock()
-	close(stop)
-	speaking.Wait()
 	slices.Sort(latencies)
-	fmt.Printf("  heartbeats: %d in %.0f s, %.2f CPU s, %.0f per CPU second; p50 %.2f ms, p99 %.2f ms\n",
-		len(latencies), took.Seconds(), used, float64(len(latencies))/used,
-		milliseconds(latencies, 50), milliseconds(latencies, 99))
-	fmt.Printf("  client: %.2f CPU s, %d MB\n", own, rssKilobytes(os.Getpid())/1024)
+	fmt.Printf("  %s: %d in %.0f s, %.2f CPU s, %.0f per CPU second; p50 %.2f ms, p99 %.2f ms; %d refused or failed\n",
+		name, len(latencies), took.Seconds(), used, float64(len(latencies))/used,
+		milliseconds(latencies, 50), milliseconds(latencies, 99), l.refused.Swap(0)+l.unanswered.Swap(0))
+	fmt.Printf("  client: %.2f CPU s, %d MB\n", own, statusKilobytes(os.Getpid(), "VmRSS")/1024)
 }
 
 func milliseconds(sorted []time.Duration, percent int) float64 {

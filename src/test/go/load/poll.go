@@ -3,11 +3,8 @@ package main
 import (
 	"bytes"
 	"crypto/tls"
-	"fmt"
 	"io"
 	"net/http"
-	"strconv"
-	"time"
 
 	"github.com/open-telemetry/opamp-go/protobufs"
 	"google.golang.org/protobuf/proto"
@@ -29,16 +26,11 @@ func (a *agent) beginPolling(url, token string) error {
 	return a.send(a.introduction())
 }
 
-// poll sends one message, again after a refusal with Retry-After, and hands over the response.
+// poll sends one message, with retries, and hands over the response.
 func (a *agent) poll(message []byte) error {
-	for {
+	for failures := 0; ; failures++ {
 		response, body, err := a.poller.post(message)
-		if err != nil {
-			a.load.lost.Add(1)
-			return err
-		}
-		switch response.StatusCode {
-		case http.StatusOK:
+		if err == nil && response.StatusCode == http.StatusOK {
 			var answer protobufs.ServerToAgent
 			if err := proto.Unmarshal(body, &answer); err != nil {
 				return err
@@ -46,12 +38,9 @@ func (a *agent) poll(message []byte) error {
 			// The caller holds the lock that a reply to the response needs.
 			go a.answered(&answer)
 			return nil
-		case http.StatusTooManyRequests, http.StatusServiceUnavailable:
-			a.load.refused.Add(1)
-			seconds, _ := strconv.Atoi(response.Header.Get("Retry-After"))
-			time.Sleep(time.Duration(seconds)*time.Second + a.load.jitter())
-		default:
-			return fmt.Errorf("refused with %d", response.StatusCode)
+		}
+		if err := a.load.awaitRetry(response, err, failures); err != nil {
+			return err
 		}
 	}
 }

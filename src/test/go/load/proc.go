@@ -47,17 +47,17 @@ func children(pid int) []int {
 	return found
 }
 
-// rssKilobytes is the resident memory of a process.
-func rssKilobytes(pid int) int {
+// statusKilobytes is the resident memory of a process (VmRSS), or its peak (VmHWM).
+func statusKilobytes(pid int, field string) int {
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
 		panic(err)
 	}
 	for _, line := range strings.Split(string(status), "\n") {
-		if rest, ok := strings.CutPrefix(line, "VmRSS:"); ok {
+		if rest, ok := strings.CutPrefix(line, field+":"); ok {
 			kilobytes, _ := strconv.Atoi(strings.Fields(rest)[0])
 			return kilobytes
 		}
 	}
-	panic("no VmRSS")
+	panic("no " + field)
 }

@@ -88,7 +88,7 @@ final class Scale implements Callable<Integer> {
             names = "--rate",
             paramLabel = "NUMBER",
             description =
-                    "Attempts to connect a second at each replica, which lets 200 in (default: 1000; several replicas share the processors, and 240 between them).")
+                    "Attempts to connect a second at each replica, which lets 200 in (default: 1000).")
     private Optional<Integer> rate = Optional.empty();
 
     @Option(
@@ -270,9 +270,7 @@ final class Scale implements Callable<Integer> {
             pace.ifPresent(fleet::pace);
             ScaleMeter meter = fleet.begin(server);
             report.add(agents, meter.figures());
-            int attempts =
-                    rate.or(() -> pace)
-                            .orElse(shares.size() == 1 ? 1000 : Math.ceilDiv(240, shares.size()));
+            int attempts = rate.or(() -> pace).orElse(1000);
             meter.measure("all connect", () -> fleet.connect(attempts));
             meter.measure("all get a configuration", fleet::awaitConfigured);
             Duration reportingSince = watch.elapsed();

@@ -119,6 +119,10 @@ final class ScaleMeter {
                 "kB that the replicas grew for an agent",
                 (after.servers().kilobytes() - start.servers().kilobytes()) / agents);
         all.put("MB of the replicas", after.servers().kilobytes() / 1024.0);
+        all.put(
+                "peak MB of one replica",
+                fleet.servers().stream().mapToLong(ScaleUsage::peakKilobytes).max().orElse(0)
+                        / 1024.0);
         try {
             all.put("MB set aside for the largest heap", fleet.heap() / (1 << 20));
         } catch (AssertionError silent) {

@@ -35,15 +35,27 @@ record ScaleUsage(double cpuSeconds, long kilobytes) {
             for (int field = 11; field < 15; field++) {
                 ticks += Long.parseLong(fields[field]);
             }
-            long memory =
-                    Files.readAllLines(folder.resolve("smaps_rollup")).stream()
-                            .filter(line -> line.startsWith("Pss:"))
-                            .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                            .sum();
+            long memory = kilobytes(folder.resolve("smaps_rollup"), "Pss:");
             return new ScaleUsage(ticks / TICKS_PER_SECOND, memory);
         } catch (IOException ended) {
             return NOTHING;
         }
+    }
+
+    /** The most that a process has had in RAM since it started; 0 when it has ended. */
+    static long peakKilobytes(ProcessHandle process) {
+        try {
+            return kilobytes(Path.of("/proc", Long.toString(process.pid()), "status"), "VmHWM:");
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    private static long kilobytes(Path file, String field) throws IOException {
+        return Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith(field))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
     }
 
     private ScaleUsage plus(ScaleUsage other) {
