@@ -192,6 +192,8 @@ async function loadOverview() {
     'auth/me',
     'events/stream',
     'files',
+    'flow/series',
+    'rollouts',
     'stats/overview',
   ]);
   const shift = await page.evaluate(() => {
