@@ -84,19 +84,22 @@ final class ConnectionEventLog {
 
     /** Nobody answered. */
     void unreachable(String reason) {
-        away.set(true);
-        say(
-                "the server is not responding; agents will keep retrying: "
-                        + (reason.contains("plaintext connection")
-                                ? "this port does not use TLS; use ws:// or http://"
-                                : reason));
+        String cause =
+                reason.contains("plaintext connection")
+                        ? "this port does not use TLS; use ws:// or http://"
+                        : reason;
+        // Under overload failures and responses alternate: only a logged failure gets a recovery.
+        if (say("the server is not responding; agents will keep retrying: " + cause)) {
+            away.set(true);
+        }
     }
 
     void unreadable() {
         say("the server sent a message that is not a valid ServerToAgent protobuf");
     }
 
-    private void say(String problem) {
+    /** False when the same problem was logged a moment ago. */
+    private boolean say(String problem) {
         Instant now = clock.instant();
         int others;
         lock.lock();
@@ -104,7 +107,7 @@ final class ConnectionEventLog {
             Said last = said.get(problem);
             if (last != null && now.isBefore(last.at().plus(QUIET))) {
                 said.put(problem, new Said(last.at(), last.unsaid() + 1));
-                return;
+                return false;
             }
             others = last == null ? 0 : last.unsaid();
             said.put(problem, new Said(now, 0));
@@ -114,5 +117,6 @@ final class ConnectionEventLog {
         LOG.log(
                 Level.WARNING,
                 others == 0 ? problem : problem + " (and " + others + " times before)");
+        return true;
     }
 }
