@@ -13,7 +13,9 @@ import java.util.stream.Stream;
  * self-telemetry.
  */
 public final class QuickstartCopy {
-    private static final Path ORIGINAL = Path.of("examples/quickstart");
+    /** The upgrade check names that of the release before, which rejects newer fields. */
+    private static final Path ORIGINAL =
+            Path.of(System.getProperty("quickstart.dir", "examples/quickstart"));
 
     private static final String FLEETS = "fleets/fleets.yaml";
 
