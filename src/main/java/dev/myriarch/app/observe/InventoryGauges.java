@@ -50,7 +50,7 @@ public final class InventoryGauges {
                         "health",
                         metrics.gauge(
                                 "myriarch_agent_health",
-                                "Agents by health (healthy, unhealthy, unknown); an offline agent is unknown; leader only.",
+                                "Agents by reported health (healthy, unhealthy, unknown); an offline agent is unknown, and a starting collector reports unhealthy, so alert on myriarch_agent_health_state; leader only.",
                                 "health"),
                         "healthState",
                         metrics.gauge(
