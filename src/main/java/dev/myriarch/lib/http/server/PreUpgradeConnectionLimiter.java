@@ -161,12 +161,17 @@ final class PreUpgradeConnectionLimiter {
                         .limit(1 + slots / PART)
                         .map(Candidate::connection)
                         .toList();
+        int closed = 0;
         for (HttpConnection connection : leastMissed) {
-            leave(connection);
-            displaced.increment();
-            connection.abort();
+            // Its request may have arrived while the others were closed.
+            if (connection.waiting() && present.containsKey(connection)) {
+                leave(connection);
+                displaced.increment();
+                connection.abort();
+                closed++;
+            }
         }
-        return leastMissed.size();
+        return closed;
     }
 
     /**
