@@ -25,6 +25,7 @@ type agent struct {
 	writing    sync.Mutex
 	sequence   uint64
 	sent       atomic.Int64
+	registered atomic.Bool
 	configured atomic.Bool
 }
 
@@ -33,23 +34,25 @@ func newAgent(l *load, number int) *agent {
 	return &agent{load: l, uid: uid[:], name: fmt.Sprintf("load-%d", number)}
 }
 
-// dial connects and registers; a refusal with Retry-After is waited for, as agents do.
-func (a *agent) dial(dialer *websocket.Dialer, url, token string) error {
+// stayConnected connects and registers, and does so again whenever the connection is lost.
+func (a *agent) stayConnected(dialer *websocket.Dialer, url, token string) {
 	for failures := 0; ; failures++ {
 		socket, response, err := dialer.Dial(url, http.Header{"Authorization": {"Bearer " + token}})
-		if err == nil {
-			a.socket = socket
-			break
+		if err != nil {
+			exitOn(a.load.awaitRetry(response, err, failures))
+			continue
 		}
-		if err := a.load.awaitRetry(response, err, failures); err != nil {
-			return err
+		a.writing.Lock()
+		a.socket = socket
+		a.writing.Unlock()
+		if a.send(a.introduction()) == nil {
+			a.read(socket)
 		}
+		a.registered.Store(false)
+		a.load.lost.Add(1)
+		_ = socket.Close()
+		failures = -1
 	}
-	if err := a.send(a.introduction()); err != nil {
-		return err
-	}
-	go a.read()
-	return nil
 }
 
 func text(key, value string) *protobufs.KeyValue {
@@ -88,11 +91,10 @@ func (a *agent) heartbeat() error {
 	return a.send(&protobufs.AgentToServer{})
 }
 
-func (a *agent) read() {
+func (a *agent) read(socket *websocket.Conn) {
 	for {
-		_, framed, err := a.socket.ReadMessage()
+		_, framed, err := socket.ReadMessage()
 		if err != nil {
-			a.load.lost.Add(1)
 			return
 		}
 		var message protobufs.ServerToAgent
@@ -104,6 +106,7 @@ func (a *agent) read() {
 }
 
 func (a *agent) answered(message *protobufs.ServerToAgent) {
+	a.registered.Store(true)
 	now := time.Now().UnixNano()
 	if sent := a.sent.Swap(0); sent != 0 {
 		a.load.measure(time.Duration(now - sent))

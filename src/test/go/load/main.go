@@ -120,11 +120,13 @@ func (l *load) connect(url, token string, between, heartbeat time.Duration) {
 			if l.polling {
 				exitOn(a.beginPolling(url, token))
 			} else {
-				exitOn(a.dial(dialer, strings.Replace(url, "http", "ws", 1), token))
+				go a.stayConnected(dialer, strings.Replace(url, "http", "ws", 1), token)
 			}
 			time.Sleep(time.Duration(rand.Int63n(int64(heartbeat))))
-			for ticks := time.Tick(heartbeat); a.heartbeat() == nil; {
-				<-ticks
+			for ticks := time.Tick(heartbeat); ; <-ticks {
+				if a.registered.Load() {
+					_ = a.heartbeat()
+				}
 			}
 		}()
 	}
