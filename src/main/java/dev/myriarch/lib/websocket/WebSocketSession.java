@@ -38,6 +38,9 @@ final class WebSocketSession implements WebSocket, IdleConnectionHandler {
     private final IdleFrameHandler idleFrames;
     private volatile boolean pongDue;
 
+    /** Nothing has arrived since the ping interval passed. */
+    private volatile boolean silent;
+
     WebSocketSession(
             UpgradedConnection connection,
             Role role,
@@ -60,7 +63,7 @@ final class WebSocketSession implements WebSocket, IdleConnectionHandler {
     /** The first turn. */
     void run() {
         connection.onStopping(() -> later(() -> close(CloseCodes.GOING_AWAY, goodbye())));
-        connection.onSilence(options.pingInterval(), () -> later(this::ping));
+        connection.onSilence(options.pingInterval(), this::schedulePing);
         turn(() -> handler.opened(this));
     }
 
@@ -259,6 +262,11 @@ final class WebSocketSession implements WebSocket, IdleConnectionHandler {
         out.drop("dropped by this side");
     }
 
+    private void schedulePing() {
+        silent = true;
+        later(this::ping);
+    }
+
     private void ping() {
         if (!out.isOpen()) {
             return;
@@ -267,6 +275,11 @@ final class WebSocketSession implements WebSocket, IdleConnectionHandler {
         // leave the deadline, which then no pong takes away.
         connection.readDeadline(options.pongTimeout());
         pongDue = true;
+        if (!silent) {
+            // A message overtook this thread. While its handler runs, no pong would be read.
+            received();
+            return;
+        }
         keepCloseDeadline();
         try {
             out.send(Opcode.PING, false, new byte[0]);
@@ -277,6 +290,7 @@ final class WebSocketSession implements WebSocket, IdleConnectionHandler {
 
     /** Whatever arrives shows that the peer is there. */
     private void received() {
+        silent = false;
         if (pongDue) {
             pongDue = false;
             connection.readDeadline(Duration.ZERO);
