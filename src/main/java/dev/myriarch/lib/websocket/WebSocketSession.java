@@ -278,7 +278,6 @@ final class WebSocketSession implements WebSocket, IdleConnectionHandler {
         if (!silent) {
             // A message overtook this thread. While its handler runs, no pong would be read.
             received();
-            return;
         }
         keepCloseDeadline();
         try {
