@@ -73,7 +73,7 @@ public final class Notices {
                                 event,
                                 key,
                                 title(event, rollout),
-                                sentence(text) + next(event),
+                                sentence(text) + next(event, rollout),
                                 facts(event, rollout, failures),
                                 "rollouts/" + rollout.id(),
                                 now));
@@ -89,6 +89,12 @@ public final class Notices {
             case ROLLOUT_FAILED -> "The rollout in %s failed".formatted(fleet);
             case ROLLOUT_COMPLETED -> "The rollout in %s is complete".formatted(fleet);
             case ROLLOUT_ROLLED_BACK -> "The rollout in %s was rolled back".formatted(fleet);
+            case ROLLOUT_REGRESSION ->
+                    "Regression in %s after %s %s"
+                            .formatted(
+                                    fleet,
+                                    isConfig(rollout) ? "commit" : "version",
+                                    shortTarget(rollout));
             case ROLLOUT_STUCK -> "The rollout in %s is stalled".formatted(fleet);
             case RELEASE_NEW,
                     RELEASE_BREAKING,
@@ -101,7 +107,7 @@ public final class Notices {
         };
     }
 
-    private static String next(NotificationEvent event) {
+    private static String next(NotificationEvent event, Rollout rollout) {
         return switch (event) {
             case ROLLOUT_WAITING_APPROVAL -> " Review the previous wave, then approve or abort.";
             case ROLLOUT_PAUSED ->
@@ -110,6 +116,7 @@ public final class Notices {
                     " It will not continue automatically: an operator has to abort it or roll it back.";
             case ROLLOUT_ROLLED_BACK ->
                     " The agents have what they had before. Correct the change in Git to try again.";
+            case ROLLOUT_REGRESSION -> undo(rollout);
             case ROLLOUT_STUCK -> " The rollout page shows what each agent is waiting for.";
             case ROLLOUT_STARTED,
                     ROLLOUT_COMPLETED,
@@ -124,14 +131,44 @@ public final class Notices {
         };
     }
 
+    private static String undo(Rollout rollout) {
+        Rollout.Change change = rollout.change();
+        if (rollout.isRestart()) {
+            return " The rollout only restarted the collectors. Check the files and secrets that they read at startup.";
+        }
+        if (!isConfig(rollout)) {
+            return " To undo the upgrade, set %s in Git, or run: myrctl fleet set-version %s %s --reason regression"
+                    .formatted(
+                            change.from().isEmpty()
+                                    ? "the previous version"
+                                    : "version " + change.from(),
+                            change.fleet(),
+                            change.from().isEmpty() ? "VERSION" : change.from());
+        }
+        return " To undo the change, run: myrctl fleet revert %s%s --reason regression"
+                .formatted(
+                        change.fleet(),
+                        RolloutPurpose.previousRevision(rollout)
+                                .map(revision -> " --to " + shortRevision(revision))
+                                .orElse(""));
+    }
+
+    private static boolean isConfig(Rollout rollout) {
+        return rollout.change().kind() == RolloutKind.CONFIG;
+    }
+
+    private static String shortTarget(Rollout rollout) {
+        return isConfig(rollout) ? shortRevision(rollout.change().to()) : rollout.change().to();
+    }
+
+    private static String shortRevision(String revision) {
+        return revision.substring(0, Math.min(REVISION_DIGITS, revision.length()));
+    }
+
     private static Map<String, String> facts(
             NotificationEvent event, Rollout rollout, RolloutFailures failures) {
         Map<String, String> facts = new LinkedHashMap<>();
-        String to = rollout.change().to();
-        boolean isConfig = rollout.change().kind() == RolloutKind.CONFIG;
-        facts.put(
-                isConfig ? "Configuration" : "Version",
-                isConfig ? to.substring(0, Math.min(REVISION_DIGITS, to.length())) : to);
+        facts.put(isConfig(rollout) ? "Configuration" : "Version", shortTarget(rollout));
         RolloutPurpose purpose = RolloutPurpose.of(rollout);
         if (purpose != RolloutPurpose.CHANGE) {
             facts.put(

@@ -14,6 +14,8 @@ public enum NotificationEvent {
     ROLLOUT_FAILED("rollout.failed", Severity.CRITICAL),
     ROLLOUT_COMPLETED("rollout.completed", Severity.INFO),
     ROLLOUT_ROLLED_BACK("rollout.rolled_back", Severity.WARNING),
+    /** The canary analysis has a finding in the hour after a rollout completed. */
+    ROLLOUT_REGRESSION("rollout.regression", Severity.WARNING),
     /** A rollout that moves agents and has made no progress for longer than it may take. */
     ROLLOUT_STUCK("rollout.stuck", Severity.CRITICAL),
     GITOPS_SYNC_FAILED("gitops.sync_failed", Severity.CRITICAL),

@@ -52,7 +52,22 @@ class RolloutNoticesTest {
                 .containsOnlyKeys("Configuration", "Agents");
     }
 
+    @Test
+    void aRegressionNamesTheCommitAndTheRevertCommand() {
+        Notification notice = notice("rollout.regression", TargetCounts.NONE, RolloutFailures.NONE);
+
+        assertThat(notice.title()).isEqualTo("Regression in linux after commit c0ffee");
+        assertThat(notice.summary())
+                .isEqualTo(
+                        "Text. To undo the change, run: myrctl fleet revert linux --to 0123456 --reason regression");
+    }
+
     private static Map<String, String> facts(
+            String event, TargetCounts counts, RolloutFailures failures) {
+        return notice(event, counts, failures).facts();
+    }
+
+    private static Notification notice(
             String event, TargetCounts counts, RolloutFailures failures) {
         Rollout.Wave wave =
                 new Rollout.Wave(
@@ -71,11 +86,10 @@ class RolloutNoticesTest {
                         new Rollout.Change(RolloutKind.CONFIG, "linux", "", "c0ffee"),
                         new Rollout.Request(RolloutOrigin.GITOPS, "gitops", "", Instant.EPOCH),
                         Value.emptyMapping(),
-                        Value.emptyMapping(),
+                        new Value.Mapping(Map.of("previousRevision", Value.of("0123456789abcdef"))),
                         Rollout.State.created(Instant.EPOCH),
                         List.of(wave));
         return Notices.rollout("key", event, "text", rollout, failures, Instant.EPOCH)
-                .orElseThrow()
-                .facts();
+                .orElseThrow();
     }
 }

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.notify.io;
 
 import dev.myriarch.delivery.notify.MessageBodies.Form;
+import dev.myriarch.delivery.notify.NotificationEvent;
 import dev.myriarch.delivery.notify.NotificationRoute;
 import dev.myriarch.lib.base.Secret;
 import java.util.Optional;
@@ -17,4 +18,16 @@ public record NotificationChannel(
         Form form,
         NotificationRoute route,
         Supplier<Secret> url,
-        Optional<Supplier<Secret>> key) {}
+        Optional<Supplier<Secret>> key) {
+    /**
+     * A chat channel that subscribes to paused rollouts also receives regressions, which are the
+     * same findings after completion. A plain webhook receives only the events that it names,
+     * because a program may rely on that.
+     */
+    boolean takes(NotificationEvent event) {
+        return route.takes(event)
+                || (event == NotificationEvent.ROLLOUT_REGRESSION
+                        && form != Form.WEBHOOK
+                        && route.takes(NotificationEvent.ROLLOUT_PAUSED));
+    }
+}

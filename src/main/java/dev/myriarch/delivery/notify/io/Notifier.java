@@ -116,9 +116,7 @@ public final class Notifier implements AutoCloseable {
      */
     public void send(Notification notification, Runnable over) {
         List<NotificationChannel> wanting =
-                channels.stream()
-                        .filter(channel -> channel.route().takes(notification.event()))
-                        .toList();
+                channels.stream().filter(channel -> channel.takes(notification.event())).toList();
         if (wanting.isEmpty()) {
             over.run();
             return;
