@@ -120,12 +120,16 @@ spec:
     maxVolumeDropPercent: 80
     failOnStalledQueue: false
     failOnMissingReports: false
+    maxIncreaseFactor: 10
+    pauseOnNewWarnings: false
+    onInconclusive: pause
   healthWait: 90s
   applyTimeout: 5m
   offlineGracePeriod: 1h
   failureThreshold: {maxFailed: 3, maxFailedPercent: 10}
   requireRunningProof: false
   onFailure: rollback
+  rollbackFailedAgents: true
   joining: waves
   timezoneAttribute: zone
   defaultTimezone: Europe/Berlin

@@ -48,6 +48,9 @@ public final class PolicyJson {
         entries.put("requireRunningProof", Value.of(policy.gates().runningProof()));
         entries.put("failureThreshold", threshold(policy.failureThreshold()));
         entries.put("onFailure", Value.of(policy.onFailure().text()));
+        if (policy.gates().rollbackFailedAgents()) {
+            entries.put("rollbackFailedAgents", Value.of(true));
+        }
         entries.put("timezoneAttribute", Value.of(policy.windows().timezoneAttribute()));
         entries.put("defaultTimezone", Value.of(policy.windows().defaultTimezone()));
         entries.put(
@@ -88,6 +91,16 @@ public final class PolicyJson {
         entries.put("maxVolumeDropPercent", Value.of(rules.maxVolumeDropPercent()));
         entries.put("failOnStalledQueue", Value.of(rules.failOnStalledQueue()));
         entries.put("failOnMissingReports", Value.of(rules.failOnMissingReports()));
+        // Defaults are left out, so that a policy without these fields keeps its stored form.
+        if (rules.maxIncreaseFactor() != DataFlowRules.DEFAULT.maxIncreaseFactor()) {
+            entries.put("maxIncreaseFactor", Value.of(rules.maxIncreaseFactor()));
+        }
+        if (!rules.pauseOnNewWarnings()) {
+            entries.put("pauseOnNewWarnings", Value.of(false));
+        }
+        if (rules.pausesIfInconclusive()) {
+            entries.put("onInconclusive", Value.of("pause"));
+        }
         return new Value.Mapping(entries);
     }
 
@@ -139,7 +152,8 @@ public final class PolicyJson {
                                 .orElse(false),
                         policy.optionalObject("dataFlow")
                                 .map(PolicyJson::readDataFlow)
-                                .orElse(DataFlowRules.DEFAULT)));
+                                .orElse(DataFlowRules.DEFAULT),
+                        policy.optionalFlag("rollbackFailedAgents").orElse(false)));
     }
 
     private static DataFlowRules readDataFlow(JsonObject rules) {
@@ -149,7 +163,11 @@ public final class PolicyJson {
                 integer(rules, "maxRefusedPercent"),
                 integer(rules, "maxVolumeDropPercent"),
                 rules.flag("failOnStalledQueue"),
-                rules.flag("failOnMissingReports"));
+                rules.flag("failOnMissingReports"),
+                optionalInteger(rules, "maxIncreaseFactor")
+                        .orElse(DataFlowRules.DEFAULT.maxIncreaseFactor()),
+                rules.optionalFlag("pauseOnNewWarnings").orElse(true),
+                rules.optionalText("onInconclusive").equals(Optional.of("pause")));
     }
 
     private static Wave readWave(JsonObject wave) {

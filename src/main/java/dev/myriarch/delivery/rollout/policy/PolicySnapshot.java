@@ -166,42 +166,35 @@ public record PolicySnapshot(
                 gates);
     }
 
-    /** For a revert, which may undo a change that raised the volume. Lost data still fails it. */
+    /**
+     * For a revert, which undoes whatever the change did to volume, resources and logs. Lost data
+     * still fails it, but a failed agent does not return to the configuration that is reverted.
+     */
     public PolicySnapshot allowingVolumeDrop() {
-        DataFlowRules flow = gates.dataFlow();
+        return withoutAgentRollback(onFailure, gates.dataFlow().withoutPauses());
+    }
+
+    /** For a restart, which has nothing to roll back to. */
+    public PolicySnapshot pausingOnFailure() {
+        return withoutAgentRollback(OnFailure.PAUSE, gates.dataFlow());
+    }
+
+    private PolicySnapshot withoutAgentRollback(OnFailure newOnFailure, DataFlowRules dataFlow) {
         return new PolicySnapshot(
                 source,
                 waves,
                 maxConcurrent,
                 timing,
                 failureThreshold,
-                onFailure,
+                newOnFailure,
                 windows,
                 new Gates(
                         gates.runningProof(),
                         gates.siteLimit(),
                         gates.freezes(),
                         gates.differentPerson(),
-                        new DataFlowRules(
-                                flow.enabled(),
-                                flow.maxFailedPercent(),
-                                flow.maxRefusedPercent(),
-                                100,
-                                flow.failOnStalledQueue(),
-                                flow.failOnMissingReports())));
-    }
-
-    /** For a restart, which has nothing to roll back to. */
-    public PolicySnapshot pausingOnFailure() {
-        return new PolicySnapshot(
-                source,
-                waves,
-                maxConcurrent,
-                timing,
-                failureThreshold,
-                OnFailure.PAUSE,
-                windows,
-                gates);
+                        dataFlow,
+                        false));
     }
 
     /** The keys that the selectors of the waves look at. */

@@ -190,26 +190,29 @@ public record RolloutPolicy(
      * @param siteLimit how many agents of a site change at the same time
      * @param freezes times in which nothing starts, whatever the windows say
      * @param differentPerson whether nobody may approve a change of their own
+     * @param rollbackFailedAgents whether a failed agent of a configuration rollout is offered its
+     *     previous configuration at once
      */
     public record Gates(
             boolean runningProof,
             Optional<SiteLimit> siteLimit,
             List<Freeze> freezes,
             boolean differentPerson,
-            DataFlowRules dataFlow) {
+            DataFlowRules dataFlow,
+            boolean rollbackFailedAgents) {
         public static final Gates DEFAULT = new Gates(true, Optional.empty(), List.of(), false);
 
         public Gates {
             freezes = List.copyOf(freezes);
         }
 
-        /** With the default rules for the data flow. */
+        /** With the default rules for the data flow, and no rollback of failed agents. */
         public Gates(
                 boolean runningProof,
                 Optional<SiteLimit> siteLimit,
                 List<Freeze> freezes,
                 boolean differentPerson) {
-            this(runningProof, siteLimit, freezes, differentPerson, DataFlowRules.DEFAULT);
+            this(runningProof, siteLimit, freezes, differentPerson, DataFlowRules.DEFAULT, false);
         }
     }
 

@@ -28,18 +28,31 @@ final class GateDecoder {
                         .flatMap(view -> freeze(view, issues).stream())
                         .toList(),
                 spec.has("approval") && spec.object("approval").flag("differentPerson", false),
-                spec.has("dataFlow") ? dataFlow(spec.object("dataFlow")) : DataFlowRules.DEFAULT);
+                spec.has("dataFlow")
+                        ? dataFlow(spec.object("dataFlow"), issues)
+                        : DataFlowRules.DEFAULT,
+                spec.flag("rollbackFailedAgents", false));
     }
 
-    private static DataFlowRules dataFlow(ObjectView view) {
+    private static DataFlowRules dataFlow(ObjectView view, Issues issues) {
         DataFlowRules defaults = DataFlowRules.DEFAULT;
+        int increaseFactor = (int) view.integer("maxIncreaseFactor", defaults.maxIncreaseFactor());
+        if (increaseFactor == 1) {
+            issues.error(
+                    IssueCode.POLICY_INVALID,
+                    view.at("maxIncreaseFactor"),
+                    "the factor must be from 2 to 1000, or 0 to allow any increase");
+        }
         return new DataFlowRules(
                 view.flag("enabled", defaults.enabled()),
                 (int) view.integer("maxFailedPercent", defaults.maxFailedPercent()),
                 (int) view.integer("maxRefusedPercent", defaults.maxRefusedPercent()),
                 (int) view.integer("maxVolumeDropPercent", defaults.maxVolumeDropPercent()),
                 view.flag("failOnStalledQueue", defaults.failOnStalledQueue()),
-                view.flag("failOnMissingReports", defaults.failOnMissingReports()));
+                view.flag("failOnMissingReports", defaults.failOnMissingReports()),
+                increaseFactor,
+                view.flag("pauseOnNewWarnings", defaults.pauseOnNewWarnings()),
+                view.text("onInconclusive", "continue").equals("pause"));
     }
 
     private static SiteLimit siteLimit(ObjectView view) {

@@ -125,7 +125,22 @@ final class PolicyFields {
                                     "failOnMissingReports",
                                     BOOL,
                                     "Whether an agent fails if its reports stop after the change.")
-                            .or(Value.of(true)));
+                            .or(Value.of(true)),
+                    optional(
+                                    "maxIncreaseFactor",
+                                    new IntType(0, 1000),
+                                    "The rollout pauses if items, memory or CPU rise by more than this factor, which is at least 2; 0 allows any increase.")
+                            .or(Value.of(3)),
+                    optional(
+                                    "pauseOnNewWarnings",
+                                    BOOL,
+                                    "Whether the rollout pauses if changed agents keep logging a new warning or error.")
+                            .or(Value.of(true)),
+                    optional(
+                                    "onInconclusive",
+                                    choice("continue", "pause"),
+                                    "What happens when no host can prove a change, for example without traffic.")
+                            .or("continue"));
 
     static final ObjectType SPEC =
             object(
@@ -192,6 +207,11 @@ final class PolicyFields {
                                     choice("pause", "rollback"),
                                     "What happens when a wave fails.")
                             .or("pause"),
+                    optional(
+                                    "rollbackFailedAgents",
+                                    BOOL,
+                                    "Whether an agent that fails in a configuration rollout returns to its previous configuration at once. It still counts as failed.")
+                            .or(Value.of(false)),
                     optional(
                                     "joining",
                                     choice("immediate", "waves"),

@@ -286,7 +286,8 @@ final class FlowJudgeTest {
     @Test
     void invariantsHoldForRandomFlows() {
         Random random = new Random(SEED);
-        DataFlowRules allOff = new DataFlowRules(true, 100, 100, 100, false, false);
+        DataFlowRules allOff =
+                new DataFlowRules(true, 100, 100, 100, false, false, 0, false, false);
         for (int round = 0; round < 300; round++) {
             Rates before = any(random);
             Rates after = any(random);

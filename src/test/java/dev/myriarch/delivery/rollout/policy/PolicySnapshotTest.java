@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Timing;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
 import dev.myriarch.fleet.gitops.model.CheckCondition;
 import dev.myriarch.fleet.gitops.model.CheckQuery;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.Executor.SecretReference;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
@@ -23,6 +24,7 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.domain.Selector;
 import dev.myriarch.platform.domain.Selector.Condition;
 import dev.myriarch.platform.domain.Selector.Operator;
@@ -137,12 +139,59 @@ class PolicySnapshotTest {
                                                         LocalDateTime.parse("2026-12-20T00:00"),
                                                         LocalDateTime.parse("2027-01-04T06:00"),
                                                         Optional.of("Europe/Berlin")))),
+                                true,
+                                new DataFlowRules(true, 2, 3, 40, false, false, 10, false, true),
                                 true));
         Value.Mapping stored = PolicyJson.write(policy);
         assertThat(PolicyJson.read(stored)).isEqualTo(policy);
         assertThat(stored.entries()).containsEntry("healthWait", Value.of("1.5s"));
         PolicySnapshot builtIn = PolicySnapshot.builtIn(RolloutKind.CONFIG, "UTC");
         assertThat(PolicyJson.read(PolicyJson.write(builtIn))).isEqualTo(builtIn);
+    }
+
+    @Test
+    void storedFormLeavesOutAnalysisFieldsAtTheirDefaults() {
+        PolicySnapshot policy =
+                with(new DataFlowRules(true, 5, 1, 50, true, true, 3, true, false), false);
+
+        Value.Mapping stored = PolicyJson.write(policy);
+
+        assertThat(stored.entries()).doesNotContainKey("rollbackFailedAgents");
+        assertThat(JsonObject.ofStored(stored, "a policy").object("dataFlow").entries())
+                .containsOnlyKeys(
+                        "enabled",
+                        "maxFailedPercent",
+                        "maxRefusedPercent",
+                        "maxVolumeDropPercent",
+                        "failOnStalledQueue",
+                        "failOnMissingReports");
+        assertThat(PolicyJson.read(stored)).isEqualTo(policy);
+    }
+
+    @Test
+    void revertsAndRestartsNeverRollBackFailedAgents() {
+        DataFlowRules rules = new DataFlowRules(true, 5, 6, 50, true, true, 3, true, true);
+        PolicySnapshot policy = with(rules, true);
+
+        assertThat(policy.pausingOnFailure()).isEqualTo(with(rules, false));
+        assertThat(policy.allowingVolumeDrop())
+                .isEqualTo(
+                        with(
+                                new DataFlowRules(true, 5, 6, 100, true, true, 0, false, false),
+                                false));
+    }
+
+    private static PolicySnapshot with(DataFlowRules rules, boolean rollbackFailedAgents) {
+        PolicySnapshot builtIn = PolicySnapshot.builtIn(RolloutKind.CONFIG, "UTC");
+        return new PolicySnapshot(
+                builtIn.source(),
+                builtIn.waves(),
+                builtIn.maxConcurrent(),
+                builtIn.timing(),
+                builtIn.failureThreshold(),
+                builtIn.onFailure(),
+                builtIn.windows(),
+                new Gates(true, Optional.empty(), List.of(), false, rules, rollbackFailedAgents));
     }
 
     private static List<WaveCheck> checks() {
