@@ -87,6 +87,7 @@ public final class WrongObjects {
                 policy("freezes: [{name: a, days: [x], start: a, end: b, timezone: c}]\n"),
                 policy("maintenanceWindows: [{days: [x], start: a, end: b, timezone: c}]\n"),
                 policy("defaultTimezone: Nowhere\n"),
+                policy("dataFlow: {maxIncreaseFactor: 1}\n"),
                 executor("type: webhook\nawx: {url: u, jobTemplateId: 1}\n"),
                 executor("type: awx\nwebhook: {url: u}\n"),
                 executor(webhook("").replace("https:", "ftp:")),

@@ -238,7 +238,8 @@ final class ImportCommandTest {
         CommandRun.write(folder, "db.yaml", database());
         assertThat(CommandRun.in(folder, "import", "web.yaml").exitCode()).isZero();
         assertThat(read("gitops/policies/default.yaml"))
-                .contains("{name: canary, count: 1}", "joining: waves");
+                .contains(
+                        "{name: canary, count: 1}", "joining: waves", "rollbackFailedAgents: true");
 
         Path policy = folder.resolve("gitops/policies/default.yaml");
         Files.move(policy, policy.resolveSibling("ours.yaml"));

@@ -386,6 +386,19 @@ final class RepositoryParserTest {
     }
 
     @Test
+    void increaseFactorIsZeroOrFromTwoToAThousand() {
+        for (int valid : List.of(0, 2, 1000)) {
+            assertThat(policy("dataFlow: {maxIncreaseFactor: %d}\n".formatted(valid))).isEmpty();
+        }
+        for (String invalid : List.of("-1", "1", "1001", "2.5")) {
+            assertThat(policy("dataFlow: {maxIncreaseFactor: %s}\n".formatted(invalid)))
+                    .as(invalid)
+                    .hasSize(1)
+                    .allMatch(Issue::isError);
+        }
+    }
+
+    @Test
     void policyHasTheDefaultsOfTheSpecification() {
         RolloutPolicy policy =
                 TestRepository.empty()

@@ -73,4 +73,5 @@ spec:
   failureThreshold:
     maxFailedPercent: 20
   onFailure: pause
+  rollbackFailedAgents: true
   joining: waves

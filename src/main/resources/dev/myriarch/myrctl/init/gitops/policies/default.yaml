@@ -16,6 +16,8 @@ spec:
   failureThreshold:
     maxFailedPercent: 20
   onFailure: pause
+  # A failed agent returns to its previous configuration at once, also while the rollout is paused.
+  rollbackFailedAgents: true
   # Agents that a commit moves into a fleet change in these waves too. New agents start on the last
   # good revision.
   joining: waves
