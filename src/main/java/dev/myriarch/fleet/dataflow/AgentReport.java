@@ -8,5 +8,8 @@ import java.time.Instant;
  *
  * @param credential that sent it; the report is stored only if the agent is bound to it
  */
-public record AgentReport(
-        AgentId agent, String credential, Instant receivedAt, FlowReport report) {}
+public record AgentReport(AgentId agent, String credential, Instant receivedAt, FlowReport report) {
+    public AgentReport with(FlowReport other) {
+        return new AgentReport(agent, credential, receivedAt, other);
+    }
+}

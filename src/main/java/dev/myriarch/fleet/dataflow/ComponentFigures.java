@@ -7,8 +7,10 @@ package dev.myriarch.fleet.dataflow;
  * @param accepted by a receiver, or passed to a processor
  * @param refused by a receiver because the pipeline rejected them, or by an exporter's full queue
  * @param sent by an exporter, or passed on by a processor
- * @param failed in a receiver, or in an exporter after its retries
+ * @param failed in a receiver, or in an exporter after its retries or by a partial success
  * @param queueSize of an exporter at the end of the period, in the unit of its queue
+ * @param isBatching whether the queue only holds a batch that is still filling: it is not empty,
+ *     and no request is in flight. False when the collector is too old to report requests.
  */
 public record ComponentFigures(
         double accepted,
@@ -16,13 +18,25 @@ public record ComponentFigures(
         double sent,
         double failed,
         double queueSize,
-        double queueCapacity) {
+        double queueCapacity,
+        boolean isBatching) {
     public static final ComponentFigures ZERO = new ComponentFigures(0, 0, 0, 0, 0, 0);
+
+    public ComponentFigures(
+            double accepted,
+            double refused,
+            double sent,
+            double failed,
+            double queueSize,
+            double queueCapacity) {
+        this(accepted, refused, sent, failed, queueSize, queueCapacity, false);
+    }
 
     public double lost() {
         return refused + failed;
     }
 
+    /** The sum is batching if each of its queues that is not empty is. */
     public ComponentFigures plus(ComponentFigures other) {
         return new ComponentFigures(
                 accepted + other.accepted,
@@ -30,7 +44,30 @@ public record ComponentFigures(
                 sent + other.sent,
                 failed + other.failed,
                 queueSize + other.queueSize,
-                queueCapacity + other.queueCapacity);
+                queueCapacity + other.queueCapacity,
+                (isBatching || other.isBatching) && !isSending() && !other.isSending());
+    }
+
+    private boolean isSending() {
+        return queueSize > 0 && !isBatching;
+    }
+
+    /** These figures of an exporter that has no request in flight. */
+    public ComponentFigures withoutRequests() {
+        return new ComponentFigures(
+                accepted, refused, sent, failed, queueSize, queueCapacity, queueSize > 0);
+    }
+
+    /** An exporter counts the items that its backend rejected as sent. */
+    ComponentFigures withRejected(double items) {
+        return new ComponentFigures(
+                accepted,
+                refused,
+                Math.max(0, sent - items),
+                failed + items,
+                queueSize,
+                queueCapacity,
+                isBatching);
     }
 
     ComponentFigures times(double factor) {
@@ -40,12 +77,19 @@ public record ComponentFigures(
                 sent * factor,
                 failed * factor,
                 queueSize * factor,
-                queueCapacity * factor);
+                queueCapacity * factor,
+                isBatching);
     }
 
     ComponentFigures withQueueOf(ComponentFigures other) {
         return new ComponentFigures(
-                accepted, refused, sent, failed, other.queueSize, other.queueCapacity);
+                accepted,
+                refused,
+                sent,
+                failed,
+                other.queueSize,
+                other.queueCapacity,
+                other.isBatching);
     }
 
     /** The growth of the counts since an earlier report. */
@@ -56,7 +100,8 @@ public record ComponentFigures(
                 growth(earlier.sent, sent),
                 growth(earlier.failed, failed),
                 queueSize,
-                queueCapacity);
+                queueCapacity,
+                isBatching);
     }
 
     /** A counter that fell was reset, and has counted from zero since. */

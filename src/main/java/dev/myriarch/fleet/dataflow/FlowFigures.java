@@ -3,6 +3,7 @@ package dev.myriarch.fleet.dataflow;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -86,6 +87,19 @@ public record FlowFigures(
                 mapped((key, figures) -> figures.since(earlier.of(key))),
                 memoryBytes,
                 ComponentFigures.growth(earlier.cpu, cpu));
+    }
+
+    /** These counts with the rejected items moved from sent to failed. */
+    FlowFigures withRejected(List<RejectedItems> rejected) {
+        if (rejected.isEmpty()) {
+            return this;
+        }
+        Map<ComponentSignal, ComponentFigures> changed = new TreeMap<>(components);
+        for (RejectedItems each : rejected) {
+            changed.computeIfPresent(
+                    each.exporter(), (_, figures) -> figures.withRejected(each.count()));
+        }
+        return new FlowFigures(changed, memoryBytes, cpu);
     }
 
     private Map<ComponentSignal, ComponentFigures> mapped(

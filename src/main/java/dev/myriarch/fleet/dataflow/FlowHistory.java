@@ -14,9 +14,11 @@ import java.util.Optional;
  *
  * @param last the report from which the next one is counted
  * @param samples oldest first
+ * @param rejected logged since the last report; the next sample counts them as failed
  */
-public record FlowHistory(Optional<Last> last, List<FlowSample> samples) {
-    public static final FlowHistory EMPTY = new FlowHistory(Optional.empty(), List.of());
+public record FlowHistory(
+        Optional<Last> last, List<FlowSample> samples, List<RejectedItems> rejected) {
+    public static final FlowHistory EMPTY = new FlowHistory(Optional.empty(), List.of(), List.of());
 
     /** This many of the newest samples each stand for one report. */
     static final int UNMERGED = 4;
@@ -48,6 +50,30 @@ public record FlowHistory(Optional<Last> last, List<FlowSample> samples) {
 
     public FlowHistory {
         samples = List.copyOf(samples);
+        rejected = List.copyOf(rejected);
+    }
+
+    /**
+     * The history with these counts waiting. They stay apart while there is room, because only the
+     * next report shows which of them belong to a process that has ended.
+     */
+    public FlowHistory addRejected(List<RejectedItems> logged) {
+        List<RejectedItems> waiting = new ArrayList<>(rejected);
+        for (RejectedItems each : logged) {
+            if (waiting.size() < RejectedItems.MAX_ENTRIES) {
+                waiting.add(each);
+                continue;
+            }
+            int latest =
+                    waiting.stream()
+                            .map(RejectedItems::exporter)
+                            .toList()
+                            .lastIndexOf(each.exporter());
+            if (latest >= 0) {
+                waiting.set(latest, waiting.get(latest).plus(each));
+            }
+        }
+        return new FlowHistory(last, samples, waiting);
     }
 
     /** The history after a report; unchanged by a duplicate and by one that was overtaken. */
@@ -92,7 +118,7 @@ public record FlowHistory(Optional<Last> last, List<FlowSample> samples) {
         return appended(
                 new Last(report, to, previous.processStart),
                 previous.receivedAt,
-                counts,
+                counts.withRejected(rejected),
                 isPlausible ? reported : elapsed);
     }
 
@@ -104,7 +130,13 @@ public record FlowHistory(Optional<Last> last, List<FlowSample> samples) {
                 last.map(previous -> max(to.minus(uptime), previous.processStart.plus(TICK)))
                         .orElse(to.minus(uptime));
         Instant from = last.map(previous -> max(start, previous.receivedAt)).orElse(start);
-        return appended(new Last(report, to, start), from, report.counts(), uptime);
+        List<RejectedItems> ofThisProcess =
+                rejected.stream().filter(each -> each.timeNanos() >= report.startNanos()).toList();
+        return appended(
+                new Last(report, to, start),
+                from,
+                report.counts().withRejected(ofThisProcess),
+                uptime);
     }
 
     private FlowHistory appended(Last next, Instant from, FlowFigures counts, Duration span) {
@@ -125,7 +157,7 @@ public record FlowHistory(Optional<Last> last, List<FlowSample> samples) {
         while (kept.size() > limit) {
             shrink(kept, to);
         }
-        return new FlowHistory(Optional.of(next), kept);
+        return new FlowHistory(Optional.of(next), kept, List.of());
     }
 
     /** Merges the two neighbours that are shortest for their age, or else removes the oldest. */

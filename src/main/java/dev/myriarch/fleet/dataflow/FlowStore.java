@@ -9,6 +9,8 @@ import java.util.Optional;
 
 /** Reads what collectors have reported about their data flow. Each method is one query. */
 public interface FlowStore {
+    int MAX_REPEATED_LOGS = 20;
+
     /** Agents that have never reported are absent. */
     Map<AgentId, AgentFlow> find(Collection<AgentId> agents);
 
@@ -17,6 +19,12 @@ public interface FlowStore {
 
     /** The latest first. */
     List<CollectorLogEntry> logs(AgentId agent, int limit);
+
+    /**
+     * The entries that a component logged at least twice, the last time at or after {@code since}:
+     * the latest {@link #MAX_REPEATED_LOGS} of each agent. Agents without any are absent.
+     */
+    Map<AgentId, List<CollectorLogEntry>> repeatedLogs(Collection<AgentId> agents, Instant since);
 
     /** The fleets in which an agent is reporting, by name. */
     List<FleetFlow> fleets();

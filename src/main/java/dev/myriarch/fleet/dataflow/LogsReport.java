@@ -13,12 +13,18 @@ import java.util.stream.Collectors;
  *
  * @param entries oldest first, with repeats folded
  */
-public record LogsReport(List<CollectorLogEntry> entries) implements FlowReport {
+public record LogsReport(List<CollectorLogEntry> entries, List<RejectedItems> rejected)
+        implements FlowReport {
     private static final int MAX_ERRORS = 10;
     private static final int MAX_ERROR_LENGTH = 400;
 
     public LogsReport {
         entries = List.copyOf(entries);
+        rejected = List.copyOf(rejected);
+    }
+
+    public LogsReport(List<CollectorLogEntry> entries) {
+        this(entries, List.of());
     }
 
     /** The last error of each component after this report, for the components that logged last. */

@@ -28,6 +28,37 @@ class FlowHistoryTest {
     }
 
     @Test
+    void rejectedItemsMoveFromSentToFailedOnce() {
+        FlowHistory history = FlowHistory.EMPTY.add(cumulative(0, 10, 100, 0), at(10));
+        for (int i = 0; i < 100; i++) {
+            history = history.addRejected(List.of(FlowReports.rejected(15, 3)));
+        }
+        assertThat(history.rejected()).hasSize(RejectedItems.MAX_ENTRIES);
+        history =
+                history.add(cumulative(0, 10, 100, 0), at(16))
+                        .add(cumulative(0, 20, 1100, 0), at(20))
+                        .add(cumulative(0, 30, 2100, 0), at(30));
+        assertThat(history.samples())
+                .map(sample -> sample.figures().of(FlowReports.EXPORTER))
+                .map(figures -> List.of(figures.sent(), figures.failed()))
+                .containsExactly(List.of(10.0, 0.0), List.of(70.0, 30.0), List.of(100.0, 0.0));
+    }
+
+    @Test
+    void restartDiscardsOnlyTheRejectedItemsOfTheEndedProcess() {
+        FlowHistory history =
+                FlowHistory.EMPTY
+                        .add(cumulative(0, 10, 100, 0), at(10))
+                        .addRejected(
+                                List.of(
+                                        FlowReports.rejected(15, 500),
+                                        FlowReports.rejected(25, 20)))
+                        .add(cumulative(20, 30, 100, 0), at(30));
+        assertThat(history.samples().getLast().figures().of(FlowReports.EXPORTER).failed())
+                .isEqualTo(2);
+    }
+
+    @Test
     void lostReportLosesNoItems() {
         assertThat(rates(FIRST.add(cumulative(0, 90, 1500, 0), at(90)))).containsExactly(10L, 20L);
     }

@@ -28,6 +28,10 @@ public final class FlowReports {
                 0);
     }
 
+    public static RejectedItems rejected(long time, double count) {
+        return new RejectedItems(EXPORTER, nanos(time), count);
+    }
+
     public static Instant at(long seconds) {
         return START.plusSeconds(seconds);
     }

@@ -2,27 +2,35 @@ package dev.myriarch.fleet.dataflow.otlp;
 
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowReport;
+import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.LogsReport;
+import dev.myriarch.fleet.dataflow.RejectedItems;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Reads a collector's warnings and errors: the message and the error text, and no other attribute.
- * Collectors also send their info records, which can hold users' data (the debug exporter prints
- * it). These are skipped, except for failed exports, which are logged at that level while they are
- * being retried. Messages are not redacted yet.
+ * Reads a collector's warnings and errors: the message, the error text, and the reason and counts
+ * of a partial success, but no other attribute. Collectors also send their info records, which can
+ * hold users' data (the debug exporter prints it). These are skipped, except for failed exports,
+ * which are logged at that level while they are being retried. Messages are not redacted yet.
  */
 final class LogsReader implements ResourceReader {
     /** Different messages in one request; further ones are skipped. */
@@ -39,10 +47,39 @@ final class LogsReader implements ResourceReader {
     private static final Set<String> SCOPE_ATTRIBUTES = Set.of(KIND, ID);
 
     /** Collector 0.149 uses the first, 0.164 the second. */
-    private static final Set<String> ERROR_ATTRIBUTES = Set.of("error", "exception.message");
+    private static final List<String> ERROR_ATTRIBUTES = List.of("error", "exception.message");
 
-    private record Line(boolean isError, String message) {}
+    /** What the OTLP exporters log when a backend rejects items or sends a warning. */
+    private static final String PARTIAL_SUCCESS = "Partial success response";
 
+    private static final String REASON = "message";
+    private static final Map<String, FlowSignal> REJECTED =
+            Map.of(
+                    "dropped_log_records",
+                    FlowSignal.LOGS,
+                    "dropped_data_points",
+                    FlowSignal.METRICS,
+                    "dropped_spans",
+                    FlowSignal.TRACES,
+                    "dropped_samples",
+                    FlowSignal.PROFILES,
+                    "dropped_profiles",
+                    FlowSignal.PROFILES);
+
+    /** The backend states the count; no request has more items. */
+    private static final long MAX_REJECTED = 1_000_000_000;
+
+    private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,17}");
+
+    private static final Set<String> RECORD_ATTRIBUTES =
+            Stream.of(ERROR_ATTRIBUTES, Set.of(REASON), REJECTED.keySet())
+                    .flatMap(Collection::stream)
+                    .collect(Collectors.toUnmodifiableSet());
+
+    private record Line(
+            boolean isError, String message, long timeNanos, Map<FlowSignal, Long> rejected) {}
+
+    private final Map<ComponentSignal, RejectedItems> rejected = new LinkedHashMap<>();
     private final Map<String, CollectorLogEntry> entries = new LinkedHashMap<>();
     private Instant next;
 
@@ -71,14 +108,15 @@ final class LogsReader implements ResourceReader {
     }
 
     @Override
-    public Optional<FlowReport> report() {
+    public Optional<FlowReport> report(String version) {
         return entries.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new LogsReport(
                                 entries.values().stream()
                                         .sorted(Comparator.comparing(CollectorLogEntry::lastAt))
-                                        .toList()));
+                                        .toList(),
+                                List.copyOf(rejected.values())));
     }
 
     private void add(Line line, Optional<ComponentRef> component) {
@@ -90,22 +128,46 @@ final class LogsReader implements ResourceReader {
         if (entries.size() < MAX_ENTRIES || entries.containsKey(key)) {
             entries.merge(key, entry, CollectorLogEntry::fold);
         }
+        component
+                .filter(each -> each.kind() == FlowComponentKind.EXPORTER)
+                .ifPresent(exporter ->
+                        line.rejected.forEach((signal, count) ->
+                                addRejected(
+                                        new RejectedItems(
+                                                new ComponentSignal(exporter, signal),
+                                                line.timeNanos,
+                                                (double) count))));
+    }
+
+    private void addRejected(RejectedItems items) {
+        if (rejected.size() < RejectedItems.MAX_ENTRIES || rejected.containsKey(items.exporter())) {
+            rejected.merge(items.exporter(), items, RejectedItems::plus);
+        }
     }
 
     private static Optional<Line> readRecord(ProtoFields record) throws IOException {
+        long time = 0;
         long severity = 0;
         String body = "";
-        Map<String, String> errors = new TreeMap<>();
+        Map<String, String> attributes = new HashMap<>();
         while (record.next()) {
-            if (record.isVarint(2)) {
+            if (record.isFixed64(1)) {
+                time = record.fixed64();
+            } else if (record.isVarint(2)) {
                 severity = record.varint();
             } else if (record.isBytes(5)) {
                 body = record.stringValue();
             } else if (record.isBytes(6)) {
-                record.attribute(ERROR_ATTRIBUTES, errors);
+                record.attribute(RECORD_ATTRIBUTES, attributes);
             }
         }
-        String error = errors.values().stream().findFirst().orElse("");
+        boolean isPartial = body.equals(PARTIAL_SUCCESS);
+        String error =
+                (isPartial ? Stream.of(REASON) : ERROR_ATTRIBUTES.stream())
+                        .filter(attributes::containsKey)
+                        .map(attributes::get)
+                        .findFirst()
+                        .orElse("");
         boolean isRetry =
                 severity >= INFO && !error.isEmpty() && body.startsWith("Exporting failed");
         if (severity < WARN && !isRetry) {
@@ -116,6 +178,22 @@ final class LogsReader implements ResourceReader {
                         ? body + error
                         : body + (body.endsWith(".") ? " " : ": ") + error;
         return Optional.of(
-                new Line(severity >= ERROR, ResourceReader.cut(message, MAX_MESSAGE_LENGTH)));
+                new Line(
+                        severity >= ERROR,
+                        ResourceReader.cut(message, MAX_MESSAGE_LENGTH),
+                        time,
+                        isPartial ? rejectedCounts(attributes) : Map.of()));
+    }
+
+    /** Empty for a partial success that is only a warning. */
+    private static Map<FlowSignal, Long> rejectedCounts(Map<String, String> attributes) {
+        Map<FlowSignal, Long> counts = new EnumMap<>(FlowSignal.class);
+        REJECTED.forEach((name, signal) -> {
+            String count = attributes.getOrDefault(name, "");
+            if (COUNT.matcher(count).matches()) {
+                counts.put(signal, Math.min(Long.parseLong(count), MAX_REJECTED));
+            }
+        });
+        return counts;
     }
 }

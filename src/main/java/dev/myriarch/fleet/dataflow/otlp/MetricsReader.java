@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a collector's item counters, queue gauges, memory and CPU, and skips other metrics. */
@@ -23,6 +24,12 @@ final class MetricsReader implements ResourceReader {
     private static final Set<String> PROCESS_METRICS = Set.of(UPTIME, CPU, MEMORY);
     private static final Set<String> ATTRIBUTES =
             Set.of("receiver", "processor", "exporter", "data_type", "otel.signal");
+    private static final String IN_FLIGHT = "otelcol_exporter_in_flight_requests";
+
+    /** From 0.152. A distribution with version numbers of its own says nothing about its core. */
+    private static final Pattern COUNTS_REQUESTS =
+            Pattern.compile("v?0\\.(15[2-9]|1[6-9]\\d|[2-9]\\d\\d)\\.");
+
     private static final int DELTA = 1;
 
     /** Keeps every sum and rate finite, also as a float. */
@@ -34,7 +41,8 @@ final class MetricsReader implements ResourceReader {
         SENT,
         FAILED,
         QUEUE_SIZE,
-        QUEUE_CAPACITY
+        QUEUE_CAPACITY,
+        IN_FLIGHT
     }
 
     /**
@@ -49,6 +57,7 @@ final class MetricsReader implements ResourceReader {
     private static final Map<String, Meaning> MEANINGS = meanings();
 
     private final Map<ComponentSignal, ComponentFigures> components = new HashMap<>();
+    private final Map<ComponentSignal, Double> inFlight = new HashMap<>();
     private double memory;
     private double cpu;
 
@@ -103,6 +112,7 @@ final class MetricsReader implements ResourceReader {
         all.put(
                 "otelcol_processor_outgoing_items",
                 new Meaning(FlowComponentKind.PROCESSOR, Field.SENT, Optional.empty()));
+        all.put(IN_FLIGHT, new Meaning(exporter, Field.IN_FLIGHT, Optional.empty()));
         return Map.copyOf(all);
     }
 
@@ -116,7 +126,13 @@ final class MetricsReader implements ResourceReader {
     }
 
     @Override
-    public Optional<FlowReport> report() {
+    public Optional<FlowReport> report(String version) {
+        boolean countsRequests =
+                !inFlight.isEmpty() || COUNTS_REQUESTS.matcher(version).lookingAt();
+        if (countsRequests) {
+            components.replaceAll((key, figures) ->
+                    hasNoRequest(key, figures) ? figures.withoutRequests() : figures);
+        }
         return Optional.ofNullable(period)
                 .map(known ->
                         new MetricsReport(
@@ -124,6 +140,12 @@ final class MetricsReader implements ResourceReader {
                                 known.time,
                                 known.isDelta,
                                 new FlowFigures(components, memory, cpu)));
+    }
+
+    /** The series appears with an exporter's first request, unless a view drops it. */
+    private boolean hasNoRequest(ComponentSignal key, ComponentFigures counts) {
+        Double requests = inFlight.get(key);
+        return requests == null ? counts.sent() + counts.failed() == 0 : requests == 0;
     }
 
     private void readMetric(ProtoFields metric) throws IOException {
@@ -139,7 +161,8 @@ final class MetricsReader implements ResourceReader {
             }
         }
         if (data != null && (MEANINGS.containsKey(name) || PROCESS_METRICS.contains(name))) {
-            readPoints(name, data, isSum);
+            // A sum that can fall is cumulative even among deltas.
+            readPoints(name, data, isSum && !name.equals(IN_FLIGHT));
         }
     }
 
@@ -209,10 +232,12 @@ final class MetricsReader implements ResourceReader {
                                         "data_type",
                                         point.attributes.getOrDefault("otel.signal", ""))));
         if (!id.isEmpty() && signal.isPresent()) {
-            components.merge(
-                    new ComponentSignal(new ComponentRef(meaning.kind, id), signal.get()),
-                    figures(meaning.field, point.value),
-                    ComponentFigures::plus);
+            ComponentSignal key =
+                    new ComponentSignal(new ComponentRef(meaning.kind, id), signal.get());
+            components.merge(key, figures(meaning.field, point.value), ComponentFigures::plus);
+            if (meaning.field == Field.IN_FLIGHT) {
+                inFlight.merge(key, point.value, Double::sum);
+            }
         }
     }
 
@@ -224,6 +249,7 @@ final class MetricsReader implements ResourceReader {
             case FAILED -> new ComponentFigures(0, 0, 0, value, 0, 0);
             case QUEUE_SIZE -> new ComponentFigures(0, 0, 0, 0, value, 0);
             case QUEUE_CAPACITY -> new ComponentFigures(0, 0, 0, 0, 0, value);
+            case IN_FLIGHT -> ComponentFigures.ZERO;
         };
     }
 }

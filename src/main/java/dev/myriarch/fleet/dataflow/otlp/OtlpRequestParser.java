@@ -16,7 +16,8 @@ final class OtlpRequestParser {
 
     private static final String INSTANCE_ID = "service.instance.id";
     private static final String HOST_NAME = "host.name";
-    private static final Set<String> RESOURCE_ATTRIBUTES = Set.of(INSTANCE_ID, HOST_NAME);
+    private static final String VERSION = "service.version";
+    private static final Set<String> RESOURCE_ATTRIBUTES = Set.of(INSTANCE_ID, HOST_NAME, VERSION);
 
     private OtlpRequestParser() {}
 
@@ -67,6 +68,7 @@ final class OtlpRequestParser {
         String hostName =
                 ResourceReader.cut(
                         attributes.getOrDefault(HOST_NAME, ""), ResourceReader.MAX_NAME_LENGTH);
-        return reader.report().map(report -> new Resource(instanceId, hostName, report));
+        return reader.report(attributes.getOrDefault(VERSION, ""))
+                .map(report -> new Resource(instanceId, hostName, report));
     }
 }

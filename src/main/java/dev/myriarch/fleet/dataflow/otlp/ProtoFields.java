@@ -83,13 +83,15 @@ final class ProtoFields {
         return in.readInt64();
     }
 
-    /** Reads an {@code AnyValue}; a value that is no string gives an empty text. */
+    /** Reads an {@code AnyValue}; a value that is no string or integer gives an empty text. */
     String stringValue() throws IOException {
         ProtoFields value = message();
         String text = "";
         while (value.next()) {
             if (value.isBytes(1)) {
                 text = value.text();
+            } else if (value.isVarint(3)) {
+                text = Long.toString(value.varint());
             }
         }
         return text;

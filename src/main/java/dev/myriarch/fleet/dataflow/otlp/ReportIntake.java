@@ -45,6 +45,7 @@ public final class ReportIntake {
     private final InstantSource clock;
     private final RateLimiter metricsPerAgent;
     private final RateLimiter logsPerAgent;
+    private final RateLimiter rejectedPerAgent;
     private final Semaphore cpu =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
@@ -58,6 +59,7 @@ public final class ReportIntake {
         this.redactor = redactor;
         this.clock = clock;
         metricsPerAgent = new RateLimiter(new RateLimiter.Rate(2, AGENT_BURST), MAX_AGENTS, clock);
+        rejectedPerAgent = new RateLimiter(new RateLimiter.Rate(2, AGENT_BURST), MAX_AGENTS, clock);
         logsPerAgent = new RateLimiter(new RateLimiter.Rate(0.5, AGENT_BURST), MAX_AGENTS, clock);
     }
 
@@ -118,20 +120,28 @@ public final class ReportIntake {
         return switch (report.report()) {
             case MetricsReport _ ->
                     metricsPerAgent.tryAcquire(agent) ? offer(report) : IngestResult.RATE_LIMITED;
-            case LogsReport logs ->
-                    logsPerAgent.tryAcquire(agent)
-                            ? withCpuPermit(() ->
-                                    offer(
-                                            new AgentReport(
-                                                    report.agent(),
-                                                    report.credential(),
-                                                    report.receivedAt(),
-                                                    new LogsReport(
-                                                            logs.entries().stream()
-                                                                    .map(this::redact)
-                                                                    .toList()))))
-                            : IngestResult.RATE_LIMITED;
+            case LogsReport logs -> enqueueLogs(report, logs);
         };
+    }
+
+    /** An agent that logs too much loses its messages, but not the counts of rejected items. */
+    private IngestResult enqueueLogs(AgentReport report, LogsReport logs)
+            throws InterruptedException {
+        String agent = report.agent().toString();
+        if (logsPerAgent.tryAcquire(agent)) {
+            return withCpuPermit(() ->
+                    offer(
+                            report.with(
+                                    new LogsReport(
+                                            logs.entries().stream().map(this::redact).toList(),
+                                            logs.rejected()))));
+        }
+        if (!logs.rejected().isEmpty()
+                && rejectedPerAgent.tryAcquire(agent)
+                && !queue.offer(report.with(new LogsReport(List.of(), logs.rejected())))) {
+            return IngestResult.OVERLOADED;
+        }
+        return IngestResult.RATE_LIMITED;
     }
 
     private IngestResult offer(AgentReport report) {

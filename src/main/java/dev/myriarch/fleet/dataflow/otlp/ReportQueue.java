@@ -70,9 +70,19 @@ public final class ReportQueue {
                                     .sum();
                     case LogsReport logs ->
                             logs.entries().stream()
-                                    .mapToLong(entry ->
-                                            2 * OBJECT_BYTES + 2L * entry.message().length())
-                                    .sum();
+                                            .mapToLong(entry ->
+                                                    2 * OBJECT_BYTES
+                                                            + 2L * entry.message().length())
+                                            .sum()
+                                    + logs.rejected().stream()
+                                            .mapToLong(each ->
+                                                    OBJECT_BYTES
+                                                            + 2L
+                                                                    * each.exporter()
+                                                                            .component()
+                                                                            .id()
+                                                                            .length())
+                                            .sum();
                 };
     }
 }

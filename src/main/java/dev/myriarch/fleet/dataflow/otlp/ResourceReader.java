@@ -12,8 +12,12 @@ interface ResourceReader {
     /** Reads a {@code ScopeMetrics} or {@code ScopeLogs}. */
     void readScope(ProtoFields scope) throws IOException;
 
-    /** Empty when the resource had nothing that the server keeps. */
-    Optional<FlowReport> report();
+    /**
+     * Empty when the resource had nothing that the server keeps.
+     *
+     * @param version the resource's {@code service.version}
+     */
+    Optional<FlowReport> report(String version);
 
     static String cut(String text, int length) {
         return text.length() <= length ? text : text.substring(0, length);

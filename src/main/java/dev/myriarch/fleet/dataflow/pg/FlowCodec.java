@@ -10,6 +10,7 @@ import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.MetricsReport;
+import dev.myriarch.fleet.dataflow.RejectedItems;
 import dev.myriarch.platform.domain.AgentId;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -32,11 +33,15 @@ import java.util.stream.Stream;
 
 /**
  * The binary columns of the data flow tables. Each value starts with a format number, and an empty
- * value is an empty record. A later release has to read every earlier format.
+ * value is an empty record. A later release has to read every earlier format. A reader ignores mask
+ * bits and trailing bytes that it does not know, so those need no new format.
  */
-final class FlowCodec {
+public final class FlowCodec {
     private static final int FORMAT = 1;
     private static final int FIELDS = 6;
+
+    /** A bit of the field mask that has no number after it. */
+    private static final int BATCHING = 1 << FIELDS;
 
     /** The positions in these two lists are stored. */
     private static final List<FlowComponentKind> KINDS =
@@ -74,19 +79,18 @@ final class FlowCodec {
                                             Stream.of(report.counts()),
                                             history.samples().stream().map(FlowSample::figures))
                                     .toList());
-            out.writeByte(history.samples().size());
-            for (FlowSample sample : history.samples()) {
-                out.writeLong(sample.processStart().toEpochMilli());
-                out.writeLong(sample.from().toEpochMilli());
-                out.writeLong(sample.to().toEpochMilli());
-                writeFigures(out, sample.figures(), keys, false);
-            }
+            writeSamples(out, history.samples(), keys);
             out.writeLong(report.startNanos());
             out.writeLong(report.timeNanos());
             out.writeBoolean(report.isDelta());
             writeFigures(out, report.counts(), keys, true);
             out.writeLong(last.receivedAt().toEpochMilli());
             out.writeLong(last.processStart().toEpochMilli());
+            for (RejectedItems each : history.rejected()) {
+                writeKey(out, each.exporter());
+                out.writeLong(each.timeNanos());
+                out.writeDouble(each.count());
+            }
         });
     }
 
@@ -96,26 +100,39 @@ final class FlowCodec {
                 FlowHistory.EMPTY,
                 in -> {
                     List<ComponentSignal> keys = readKeys(in);
-                    List<FlowSample> samples = new ArrayList<>();
-                    for (int left = in.get(); left > 0; left--) {
-                        samples.add(
-                                new FlowSample(
-                                        readInstant(in),
-                                        readInstant(in),
-                                        readInstant(in),
-                                        readFigures(in, keys, false)));
-                    }
+                    List<FlowSample> samples = readSamples(in, keys);
                     MetricsReport report =
                             new MetricsReport(
                                     in.getLong(),
                                     in.getLong(),
                                     in.get() != 0,
                                     readFigures(in, keys, true));
-                    return new FlowHistory(
-                            Optional.of(
-                                    new FlowHistory.Last(report, readInstant(in), readInstant(in))),
-                            samples);
+                    FlowHistory.Last last =
+                            new FlowHistory.Last(report, readInstant(in), readInstant(in));
+                    List<RejectedItems> rejected = new ArrayList<>();
+                    while (in.hasRemaining()) {
+                        rejected.add(new RejectedItems(readKey(in), in.getLong(), in.getDouble()));
+                    }
+                    return new FlowHistory(Optional.of(last), samples, rejected);
                 });
+    }
+
+    /**
+     * Keeps times to the millisecond and figures as floats.
+     *
+     * @param samples at most 127
+     */
+    public static byte[] encodeSamples(List<FlowSample> samples) {
+        return write(out ->
+                writeSamples(
+                        out,
+                        samples,
+                        writeKeys(out, samples.stream().map(FlowSample::figures).toList())));
+    }
+
+    /** Reads the result of {@link #encodeSamples}, or the samples of a stored history. */
+    public static List<FlowSample> samples(byte[] bytes) {
+        return read(bytes, List.of(), in -> readSamples(in, readKeys(in)));
     }
 
     static byte[] encode(Map<ComponentRef, ComponentError> errors) {
@@ -165,6 +182,34 @@ final class FlowCodec {
                 });
     }
 
+    private static void writeSamples(
+            DataOutputStream out, List<FlowSample> samples, Map<ComponentSignal, Integer> keys)
+            throws IOException {
+        if (samples.size() > Byte.MAX_VALUE) {
+            throw new IllegalArgumentException("too many samples: " + samples.size());
+        }
+        out.writeByte(samples.size());
+        for (FlowSample sample : samples) {
+            out.writeLong(sample.processStart().toEpochMilli());
+            out.writeLong(sample.from().toEpochMilli());
+            out.writeLong(sample.to().toEpochMilli());
+            writeFigures(out, sample.figures(), keys, false);
+        }
+    }
+
+    private static List<FlowSample> readSamples(ByteBuffer in, List<ComponentSignal> keys) {
+        List<FlowSample> samples = new ArrayList<>();
+        for (int left = in.get(); left > 0; left--) {
+            samples.add(
+                    new FlowSample(
+                            readInstant(in),
+                            readInstant(in),
+                            readInstant(in),
+                            readFigures(in, keys, false)));
+        }
+        return samples;
+    }
+
     /** Each key is written once; figures refer to it by position. */
     private static Map<ComponentSignal, Integer> writeKeys(
             DataOutputStream out, List<FlowFigures> all) throws IOException {
@@ -173,16 +218,24 @@ final class FlowCodec {
                 figures.components().keySet().forEach(key -> keys.putIfAbsent(key, keys.size())));
         out.writeShort(keys.size());
         for (ComponentSignal key : keys.keySet()) {
-            writeComponent(out, key.component());
-            out.writeByte(SIGNALS.indexOf(key.signal()));
+            writeKey(out, key);
         }
         return keys;
+    }
+
+    private static void writeKey(DataOutputStream out, ComponentSignal key) throws IOException {
+        writeComponent(out, key.component());
+        out.writeByte(SIGNALS.indexOf(key.signal()));
+    }
+
+    private static ComponentSignal readKey(ByteBuffer in) {
+        return new ComponentSignal(readComponent(in), SIGNALS.get(in.get()));
     }
 
     private static List<ComponentSignal> readKeys(ByteBuffer in) {
         List<ComponentSignal> keys = new ArrayList<>();
         for (int left = in.getShort(); left > 0; left--) {
-            keys.add(new ComponentSignal(readComponent(in), SIGNALS.get(in.get())));
+            keys.add(readKey(in));
         }
         return keys;
     }
@@ -205,7 +258,7 @@ final class FlowCodec {
                 each.queueSize(),
                 each.queueCapacity()
             };
-            int mask = 0;
+            int mask = each.isBatching() ? BATCHING : 0;
             for (int i = 0; i < FIELDS; i++) {
                 mask |= fields[i] == 0 ? 0 : 1 << i;
             }
@@ -234,7 +287,13 @@ final class FlowCodec {
             components.put(
                     key,
                     new ComponentFigures(
-                            fields[0], fields[1], fields[2], fields[3], fields[4], fields[5]));
+                            fields[0],
+                            fields[1],
+                            fields[2],
+                            fields[3],
+                            fields[4],
+                            fields[5],
+                            (mask & BATCHING) != 0));
         }
         return new FlowFigures(components, readNumber(in, isExact), readNumber(in, isExact));
     }

@@ -52,6 +52,16 @@ public final class FlowStorePg implements FlowStore {
             FROM agent_logs WHERE agent_id = ? ORDER BY last_at DESC, fingerprint LIMIT ?
             """;
 
+    private static final String REPEATED_LOGS =
+            """
+            SELECT agent_id, first_at, last_at, repeats, is_error, component_kind, component_id, message
+            FROM (
+              SELECT l.*, row_number() OVER (PARTITION BY agent_id ORDER BY last_at DESC, fingerprint) AS place
+              FROM agent_logs l
+              WHERE agent_id = ANY (?) AND last_at >= ? AND repeats >= 2 AND component_kind IS NOT NULL
+            ) repeated WHERE place <= ? ORDER BY agent_id, place
+            """;
+
     private static final String FLEETS =
             "SELECT fleet, at, agents_reporting, agents_dropping, rates, errors, top_agents FROM fleet_flows";
 
@@ -77,7 +87,7 @@ public final class FlowStorePg implements FlowStore {
                                 Map.entry(
                                         agent(row),
                                         new AgentFlow(
-                                                FlowCodec.history(row.bytes("history")).samples(),
+                                                FlowCodec.samples(row.bytes("history")),
                                                 FlowCodec.errors(row.bytes("errors")),
                                                 dropping(row))))
                 .stream()
@@ -97,14 +107,26 @@ public final class FlowStorePg implements FlowStore {
         return jdbc.list(
                 LOGS,
                 parameters -> parameters.uuid(agent.uuid()).integer(limit),
-                row ->
-                        new CollectorLogEntry(
-                                row.instant("first_at"),
-                                row.instant("last_at"),
-                                row.bigint("repeats"),
-                                row.bool("is_error"),
-                                component(row),
-                                row.text("message")));
+                FlowStorePg::logEntry);
+    }
+
+    @Override
+    public Map<AgentId, List<CollectorLogEntry>> repeatedLogs(
+            Collection<AgentId> agents, Instant since) {
+        return jdbc
+                .list(
+                        REPEATED_LOGS,
+                        parameters ->
+                                parameters
+                                        .uuids(uuids(agents))
+                                        .instant(since)
+                                        .integer(MAX_REPEATED_LOGS),
+                        row -> Map.entry(agent(row), logEntry(row)))
+                .stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Map.Entry::getKey,
+                                Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     @Override
@@ -172,6 +194,16 @@ public final class FlowStorePg implements FlowStore {
         return row.optionalText("component_kind")
                 .flatMap(FlowComponentKind::parse)
                 .map(kind -> new ComponentRef(kind, row.text("component_id")));
+    }
+
+    private static CollectorLogEntry logEntry(Row row) {
+        return new CollectorLogEntry(
+                row.instant("first_at"),
+                row.instant("last_at"),
+                row.bigint("repeats"),
+                row.bool("is_error"),
+                component(row),
+                row.text("message"));
     }
 
     private static FleetFlow fleetFlow(Row row) {

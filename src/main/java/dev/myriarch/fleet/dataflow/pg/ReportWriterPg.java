@@ -204,6 +204,7 @@ public final class ReportWriterPg {
                 }
                 case LogsReport report -> {
                     errors = report.updateErrors(state.agent(), errors);
+                    history = history.addRejected(report.rejected());
                     logs.addAll(report.entries());
                 }
             }

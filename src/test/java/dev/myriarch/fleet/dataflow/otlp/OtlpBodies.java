@@ -39,6 +39,23 @@ public final class OtlpBodies {
         return field(1, resource(instanceId, ""), field(2, field(2, record)));
     }
 
+    /** What the exporter {@code otlp} logs when its backend rejects spans. */
+    static byte[] partialSuccess(String instanceId, String reason, long count) {
+        byte[] scope =
+                field(
+                        1,
+                        attribute(3, "otelcol.component.kind", "exporter"),
+                        attribute(3, "otelcol.component.id", "otlp"));
+        byte[] number = encode(3, UnknownFieldSet.Field.newBuilder().addVarint(count));
+        byte[] record =
+                join(
+                        new byte[] {2 << 3, 13},
+                        field(5, text(1, "Partial success response")),
+                        attribute(6, "message", reason),
+                        field(6, text(1, "dropped_spans"), field(2, number)));
+        return field(1, resource(instanceId, ""), field(2, scope, field(2, record)));
+    }
+
     public static byte[] gzip(byte[] plain) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes)) {

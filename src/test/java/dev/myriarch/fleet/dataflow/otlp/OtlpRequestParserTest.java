@@ -2,9 +2,11 @@ package dev.myriarch.fleet.dataflow.otlp;
 
 import static dev.myriarch.fleet.dataflow.FlowReports.at;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.Dropping;
@@ -17,6 +19,7 @@ import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.LogsReport;
 import dev.myriarch.fleet.dataflow.MetricsReport;
+import dev.myriarch.fleet.dataflow.RejectedItems;
 import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +36,10 @@ import org.junit.jupiter.api.Test;
 /** The files in {@code self-telemetry} are request bodies of real collectors, 4 s apart. */
 class OtlpRequestParserTest {
     private static final List<String> VERSIONS = List.of("0.149", "0.164");
+    private static final ComponentSignal GATEWAY =
+            new ComponentSignal(
+                    new ComponentRef(FlowComponentKind.EXPORTER, "otlp_http/gateway"),
+                    FlowSignal.LOGS);
 
     private static List<FlowReport> parse(byte[] body, Supplier<ResourceReader> readers) {
         return ((OtlpRequestParser.Result.Parsed) OtlpRequestParser.parse(body, readers))
@@ -128,6 +135,75 @@ class OtlpRequestParserTest {
                                                     "otlp_http/gateway"));
                         });
             }
+        }
+    }
+
+    /** A flush timeout of 120 s, and of 1 s with a backend that returns 503 or never responds. */
+    @Test
+    void tellsAFillingBatchFromAStalledQueue() throws IOException {
+        Map<String, Boolean> expected =
+                Map.of(
+                        "0.164-batching",
+                        true,
+                        "0.164-503",
+                        false,
+                        "0.164-hang",
+                        false,
+                        "0.149-batching",
+                        false);
+        for (Map.Entry<String, Boolean> each : expected.entrySet()) {
+            ComponentFigures figures =
+                    FlowSample.merge(samples(each.getKey())).figures().of(GATEWAY);
+            assertThat(figures.queueSize()).as(each.getKey()).isPositive();
+            assertThat(figures.isBatching()).as(each.getKey()).isEqualTo(each.getValue());
+        }
+    }
+
+    /**
+     * The backend rejected both records of each request, and the collector logged the first ten.
+     */
+    @Test
+    void readsTheReasonAndTheCountOfAPartialSuccess() throws IOException {
+        for (String version : VERSIONS) {
+            LogsReport logs =
+                    (LogsReport)
+                            recorded(version + "-partial-logs", () -> new LogsReader(at(0)))
+                                    .getFirst();
+            assertThat(logs.entries())
+                    .extracting(CollectorLogEntry::message)
+                    .contains("Partial success response: timestamp too old");
+            assertThat(logs.rejected())
+                    .extracting(RejectedItems::exporter, RejectedItems::count)
+                    .containsExactly(tuple(GATEWAY, 20.0));
+            MetricsReport metrics =
+                    (MetricsReport)
+                            recorded(version + "-partial-metrics-2", MetricsReader::new).getFirst();
+            assertThat(
+                            FlowHistory.EMPTY
+                                    .addRejected(logs.rejected())
+                                    .add(metrics, at(8))
+                                    .samples()
+                                    .getLast()
+                                    .figures()
+                                    .of(GATEWAY)
+                                    .failed())
+                    .isPositive();
+        }
+    }
+
+    @Test
+    void partialSuccessWithoutRejectedItemsIsOnlyAWarning() {
+        for (long count : List.of(0L, -5L)) {
+            LogsReport logs =
+                    (LogsReport)
+                            parse(
+                                            OtlpBodies.partialSuccess("a", "use gzip", count),
+                                            () -> new LogsReader(at(0)))
+                                    .getFirst();
+            assertThat(logs.entries())
+                    .extracting(CollectorLogEntry::message)
+                    .containsExactly("Partial success response: use gzip");
+            assertThat(logs.rejected()).isEmpty();
         }
     }
 

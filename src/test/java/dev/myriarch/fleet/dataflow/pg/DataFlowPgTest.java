@@ -12,6 +12,7 @@ import dev.myriarch.fleet.dataflow.ComponentError;
 import dev.myriarch.fleet.dataflow.Dropping;
 import dev.myriarch.fleet.dataflow.DroppingChange;
 import dev.myriarch.fleet.dataflow.FleetFlow;
+import dev.myriarch.fleet.dataflow.FlowReports;
 import dev.myriarch.fleet.dataflow.LogsReport;
 import dev.myriarch.fleet.dataflow.SeriesPoint;
 import dev.myriarch.platform.domain.AgentId;
@@ -89,6 +90,50 @@ class DataFlowPgTest {
                                                         true,
                                                         Optional.of(EXPORTER.component()),
                                                         message))))));
+    }
+
+    @Test
+    void agentWhoseBackendRejectsItemsIsDroppingData() {
+        List<AgentId> agent = agents("a", 1);
+        report(agent, 30, 300, 0);
+        List<DroppingChange> changes = List.of();
+        for (long time : List.of(60L, 90L)) {
+            writer.write(
+                    List.of(
+                            new AgentReport(
+                                    agent.getFirst(),
+                                    TOKEN,
+                                    at(time - 5),
+                                    new LogsReport(
+                                            List.of(),
+                                            List.of(FlowReports.rejected(time - 5, 300))))));
+            changes = report(agent, time, 10.0 * (double) time, 0);
+        }
+        assertThat(changes)
+                .map(DroppingChange::after)
+                .containsExactly(
+                        Optional.of(new Dropping(at(90), EXPORTER, Dropping.Reason.EXPORT_FAILED)));
+    }
+
+    @Test
+    void findsTheLatestRepeatedLogsOfEachAgent() {
+        List<AgentId> agents = agents("a", 3);
+        for (long time : List.of(1L, 2L)) {
+            for (int i = 0; i < 22; i++) {
+                log(agents.get(0), 100 * time + i, "x".repeat(i + 1));
+            }
+            log(agents.get(1), time, "old");
+            log(agents.get(2), 10 * time, "twice");
+        }
+        log(agents.get(2), 300, "once");
+        var found = store.repeatedLogs(agents, at(20));
+        assertThat(found).containsOnlyKeys(agents.get(0), agents.get(2));
+        assertThat(found.get(agents.get(0)))
+                .hasSize(20)
+                .allMatch(entry -> entry.message().length() > 2);
+        assertThat(found.get(agents.get(2)))
+                .map(CollectorLogEntry::message)
+                .containsExactly("twice");
     }
 
     @Test

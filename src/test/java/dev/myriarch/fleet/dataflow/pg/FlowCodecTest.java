@@ -1,0 +1,46 @@
+package dev.myriarch.fleet.dataflow.pg;
+
+import static dev.myriarch.fleet.dataflow.FlowReports.EXPORTER;
+import static dev.myriarch.fleet.dataflow.FlowReports.at;
+import static dev.myriarch.fleet.dataflow.FlowReports.cumulative;
+import static dev.myriarch.fleet.dataflow.FlowReports.rejected;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.fleet.dataflow.ComponentFigures;
+import dev.myriarch.fleet.dataflow.FlowFigures;
+import dev.myriarch.fleet.dataflow.FlowHistory;
+import dev.myriarch.fleet.dataflow.FlowSample;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Replicas of the previous release read these bytes during a rolling update. */
+class FlowCodecTest {
+    private static List<FlowSample> queued(boolean isBatching) {
+        ComponentFigures figures = new ComponentFigures(0, 1, 2, 3, 4, 5, isBatching);
+        return List.of(
+                new FlowSample(
+                        at(0), at(1), at(2), new FlowFigures(Map.of(EXPORTER, figures), 6, 7)));
+    }
+
+    @Test
+    void batchingChangesOneBitThatOlderReadersIgnore() {
+        byte[] plain = FlowCodec.encodeSamples(queued(false));
+        byte[] batching = FlowCodec.encodeSamples(queued(true));
+        assertThat(FlowCodec.samples(plain)).isEqualTo(queued(false));
+        assertThat(FlowCodec.samples(batching)).isEqualTo(queued(true));
+        batching[Arrays.mismatch(plain, batching)] &= 0b11_1111;
+        assertThat(batching).isEqualTo(plain);
+    }
+
+    @Test
+    void rejectedItemsFollowTheBytesThatOlderReadersKnow() {
+        FlowHistory plain = FlowHistory.EMPTY.add(cumulative(0, 10, 100, 0), at(10));
+        FlowHistory waiting = plain.addRejected(List.of(rejected(11, 5), rejected(12, 6)));
+        byte[] bytes = FlowCodec.encode(waiting);
+        assertThat(bytes).startsWith(FlowCodec.encode(plain));
+        assertThat(FlowCodec.history(bytes)).isEqualTo(waiting);
+        assertThat(FlowCodec.samples(bytes)).isEqualTo(plain.samples());
+    }
+}
