@@ -1,12 +1,11 @@
 package dev.myriarch.myrctl.pipeline;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.myrctl.cli.FileErrors;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -15,46 +14,36 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Receives the requests of the replaced exporters on loopback. It reads only the HTTP that the
- * collector's exporter writes, because the runtime that ships with {@code myrctl} has no HTTP
- * server. Thread-safe.
+ * Receives the requests of the replaced exporters on loopback. Thread-safe; the server's one thread
+ * handles all requests.
  */
 final class OtlpSink implements AutoCloseable {
-    private static final int MAX_HEAD_BYTES = 16 << 10;
     private static final int MAX_TOTAL_BYTES = 16 << 20;
-    private static final int READ_TIMEOUT_MILLIS = 30_000;
-    private static final Pattern HEAD =
-            Pattern.compile("(?is)POST /(\\d{1,6})/v1/.*\r\ncontent-length: *(\\d{1,9})\r\n.*");
-    private static final byte[] RESPONSE =
-            "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 2\r\nConnection: close\r\n\r\n{}"
-                    .getBytes(StandardCharsets.US_ASCII);
+    private static final int BACKLOG = 128;
+    private static final Pattern PATH = Pattern.compile("/(\\d{1,6})/v1/\\w+");
 
-    private final ServerSocket listener;
-    private final Thread acceptor;
+    private final HttpServer server;
     private final List<Export> received = new CopyOnWriteArrayList<>();
     private volatile Optional<String> failure = Optional.empty();
+    private int totalBytes;
 
     /** A request's body, and the index of the exporter that sent it. */
     record Export(int exporter, byte[] body) {}
 
-    private OtlpSink(ServerSocket listener) {
-        this.listener = listener;
-        this.acceptor = Thread.ofVirtual().name("otlp-sink").unstarted(this::serve);
+    private OtlpSink(HttpServer server) {
+        this.server = server;
     }
 
     static OtlpSink start() throws IOException {
-        OtlpSink sink = new OtlpSink(listen());
-        sink.acceptor.start();
+        InetSocketAddress address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
+        OtlpSink sink = new OtlpSink(HttpServer.create(address, BACKLOG));
+        sink.server.createContext("/", sink::handle);
+        sink.server.start();
         return sink;
     }
 
-    /** On a free port of 127.0.0.1. */
-    static ServerSocket listen() throws IOException {
-        return new ServerSocket(0, 128, InetAddress.ofLiteral("127.0.0.1"));
-    }
-
     String url() {
-        return "http://127.0.0.1:" + listener.getLocalPort();
+        return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
     /**
@@ -67,50 +56,41 @@ final class OtlpSink implements AutoCloseable {
         return List.copyOf(received);
     }
 
-    private void serve() {
-        int total = 0;
-        while (!listener.isClosed()) {
-            try (Socket socket = listener.accept()) {
-                socket.setSoTimeout(READ_TIMEOUT_MILLIS);
-                InputStream in = new BufferedInputStream(socket.getInputStream());
-                Matcher head = HEAD.matcher(head(in));
-                if (head.matches()) {
-                    int length = Integer.parseInt(head.group(2));
-                    if (length > MAX_TOTAL_BYTES - total) {
-                        throw new IOException("it is larger than 16 MiB; use less input");
-                    }
-                    total += length;
-                    received.add(
-                            new Export(Integer.parseInt(head.group(1)), in.readNBytes(length)));
-                    socket.getOutputStream().write(RESPONSE);
-                }
-            } catch (IOException e) {
-                if (!listener.isClosed()) {
-                    failure = Optional.of(FileErrors.of(e));
-                }
-            }
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            byte[] response = "{}".getBytes(StandardCharsets.US_ASCII);
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            // The exporter does not retry, so it must not reuse a connection that has timed out.
+            exchange.getResponseHeaders().set("Connection", "close");
+            exchange.sendResponseHeaders(receive(exchange), response.length);
+            exchange.getResponseBody().write(response);
         }
     }
 
-    private static String head(InputStream in) throws IOException {
-        StringBuilder head = new StringBuilder();
-        while (head.length() < MAX_HEAD_BYTES && head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
-            int next = in.read();
-            if (next < 0) {
-                break;
-            }
-            head.append((char) next);
+    /** Returns the status of the response. */
+    private int receive(HttpExchange exchange) {
+        Matcher path = PATH.matcher(exchange.getRequestURI().getRawPath());
+        if (!exchange.getRequestMethod().equals("POST") || !path.matches()) {
+            return 404;
         }
-        return head.toString();
+        int room = MAX_TOTAL_BYTES - totalBytes;
+        try {
+            byte[] body = exchange.getRequestBody().readNBytes(room + 1);
+            if (body.length > room) {
+                failure = Optional.of("it is larger than 16 MiB; use less input");
+                return 413;
+            }
+            totalBytes += body.length;
+            received.add(new Export(Integer.parseInt(path.group(1)), body));
+            return 200;
+        } catch (IOException e) {
+            failure = Optional.of(FileErrors.of(e));
+            return 400;
+        }
     }
 
     @Override
-    public void close() throws IOException {
-        listener.close();
-        try {
-            acceptor.join(READ_TIMEOUT_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    public void close() {
+        server.stop(0);
     }
 }

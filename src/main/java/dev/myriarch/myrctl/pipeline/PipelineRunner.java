@@ -15,6 +15,7 @@ import dev.myriarch.myrctl.collector.CollectorProgram;
 import dev.myriarch.myrctl.collector.ScratchDirectory;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -197,7 +198,7 @@ public final class PipelineRunner {
         List<ServerSocket> held = new ArrayList<>();
         try {
             while (held.size() < count) {
-                held.add(OtlpSink.listen());
+                held.add(new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1")));
             }
             return held.stream().map(ServerSocket::getLocalPort).toList();
         } finally {
