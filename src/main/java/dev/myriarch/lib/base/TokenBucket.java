@@ -4,10 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A rate with a burst: starts full, each take costs one, and they come back with time. Time that
- * goes backwards gives nothing. Not thread-safe; the owner locks.
+ * A rate with a burst: starts full, each take costs one, and they come back with time. A clock that
+ * is set back gives no token, and does not delay the next one. Not thread-safe; the owner locks.
  */
 public final class TokenBucket {
+    /** Threads read the clock before they get the lock, so times arrive slightly out of order. */
+    private static final double MAX_REORDER_SECONDS = 1;
+
     private final double perSecond;
     private final double burst;
     private double level;
@@ -39,6 +42,11 @@ public final class TokenBucket {
         level = Math.min(burst, level + 1);
     }
 
+    public boolean isFull(Instant now) {
+        fill(now);
+        return level >= burst;
+    }
+
     /** How long until one is there; zero when one is there now. */
     public Duration untilNext(Instant now) {
         fill(now);
@@ -51,6 +59,8 @@ public final class TokenBucket {
         double seconds = Duration.between(filledAt, now).toNanos() / 1e9;
         if (seconds > 0) {
             level = Math.min(burst, level + seconds * perSecond);
+            filledAt = now;
+        } else if (seconds < -MAX_REORDER_SECONDS) {
             filledAt = now;
         }
     }

@@ -35,12 +35,23 @@ class TokenBucketTest {
     }
 
     @Test
-    void aClockThatGoesBackGivesNothing() {
+    void clockThatIsSetBackGivesNoTokenAndDelaysNone() {
+        TokenBucket bucket = new TokenBucket(1, 1, START);
+        bucket.tryTake(START);
+        Instant earlier = START.minusSeconds(60);
+
+        assertThat(bucket.tryTake(earlier)).isFalse();
+        assertThat(bucket.tryTake(earlier.plusMillis(999))).isFalse();
+        assertThat(bucket.tryTake(earlier.plusSeconds(2))).isTrue();
+    }
+
+    @Test
+    void timesThatArriveOutOfOrderAreCountedOnce() {
         TokenBucket bucket = new TokenBucket(1, 1, START);
         bucket.tryTake(START);
 
-        assertThat(bucket.tryTake(START.minusSeconds(60))).isFalse();
-        assertThat(bucket.tryTake(START.plusMillis(999))).isFalse();
+        assertThat(bucket.tryTake(START.minusMillis(900))).isFalse();
+        assertThat(bucket.tryTake(START.plusMillis(500))).isFalse();
         assertThat(bucket.tryTake(START.plusSeconds(1))).isTrue();
     }
 

@@ -1,6 +1,6 @@
 package dev.myriarch.lib.http.net;
 
-import java.time.Duration;
+import dev.myriarch.lib.base.TokenBucket;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Iterator;
@@ -22,7 +22,7 @@ public final class RateLimiter {
     private final InstantSource clock;
     private final ReentrantLock lock = new ReentrantLock();
     // In the order of the last use, so that the first one was left alone the longest.
-    private final Map<String, Bucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, TokenBucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
      * @param perSecond tokens that come back per second
@@ -35,8 +35,6 @@ public final class RateLimiter {
             }
         }
     }
-
-    private record Bucket(double tokens, Instant at) {}
 
     public RateLimiter(Rate rate, int maxKeys, InstantSource clock) {
         if (maxKeys < 1) {
@@ -52,35 +50,23 @@ public final class RateLimiter {
         Instant now = clock.instant();
         lock.lock();
         try {
-            Bucket known = buckets.get(key);
-            String place = known != null || makeRoom(now) ? key : OVERFLOW;
-            double tokens = tokens(buckets.getOrDefault(place, full(now)), now);
-            boolean enough = tokens >= 1;
-            buckets.put(place, new Bucket(enough ? tokens - 1 : tokens, now));
-            return enough;
+            String slot = buckets.containsKey(key) || makeRoom(now) ? key : OVERFLOW;
+            return buckets.computeIfAbsent(
+                            slot, _ -> new TokenBucket(rate.perSecond(), rate.burst(), now))
+                    .tryTake(now);
         } finally {
             lock.unlock();
         }
     }
 
     private boolean makeRoom(Instant now) {
-        Iterator<Bucket> oldest = buckets.values().iterator();
+        Iterator<TokenBucket> oldest = buckets.values().iterator();
         while (buckets.size() >= maxKeys && oldest.hasNext()) {
-            if (tokens(oldest.next(), now) < rate.burst()) {
+            if (!oldest.next().isFull(now)) {
                 return false;
             }
             oldest.remove();
         }
         return true;
-    }
-
-    private Bucket full(Instant now) {
-        return new Bucket(rate.burst(), now);
-    }
-
-    private double tokens(Bucket bucket, Instant now) {
-        Duration passed = Duration.between(bucket.at(), now);
-        double seconds = passed.isNegative() ? 0 : passed.toNanos() / 1e9;
-        return Math.min(rate.burst(), bucket.tokens() + seconds * rate.perSecond());
     }
 }
