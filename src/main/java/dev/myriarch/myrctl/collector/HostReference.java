@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.collector;
 
+import dev.myriarch.lib.base.ReferenceSyntax;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -32,22 +33,19 @@ public record HostReference(String uri, Optional<String> fallback, String before
     public static String replaceAll(
             String text, Function<HostReference, Optional<String>> replacement) {
         StringBuilder result = new StringBuilder();
-        int at = 0;
-        while (at < text.length()) {
-            int end = text.startsWith("${", at) ? closingBrace(text, at) : -1;
-            if (end < 0) {
-                int next = at + (text.startsWith("$$", at) ? 2 : 1);
-                result.append(text, at, next);
-                at = next;
-            } else {
-                result.append(
-                        parse(text, at, end)
-                                .flatMap(replacement)
-                                .orElse(text.substring(at, end + 1)));
-                at = end + 1;
+        int copied = 0;
+        int start = ReferenceSyntax.start(text, 0);
+        while (start >= 0) {
+            int end = ReferenceSyntax.closingBrace(text, start);
+            Optional<String> replaced =
+                    end < 0 ? Optional.empty() : parse(text, start, end).flatMap(replacement);
+            if (replaced.isPresent()) {
+                result.append(text, copied, start).append(replaced.get());
+                copied = end + 1;
             }
+            start = ReferenceSyntax.start(text, Math.max(start, end) + 1);
         }
-        return result.toString();
+        return result.append(text, copied, text.length()).toString();
     }
 
     private static Optional<HostReference> parse(String text, int start, int end) {
@@ -65,17 +63,5 @@ public record HostReference(String uri, Optional<String> fallback, String before
         return URI.matcher(content).matches() || content.contains("${")
                 ? Optional.of(new HostReference(content, Optional.empty(), before, after))
                 : Optional.empty();
-    }
-
-    private static int closingBrace(String text, int start) {
-        int depth = 0;
-        for (int at = start; at < text.length(); at++) {
-            if (text.startsWith("${", at)) {
-                depth++;
-            } else if (text.charAt(at) == '}' && --depth == 0) {
-                return at;
-            }
-        }
-        return -1;
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.agent.drift;
 
+import dev.myriarch.lib.base.ReferenceSyntax;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,39 +13,16 @@ import java.util.List;
 record InterpolatedText(List<String> literals) {
     static InterpolatedText in(String text) {
         List<String> literals = new ArrayList<>();
-        StringBuilder literal = new StringBuilder();
-        int at = 0;
-        while (at < text.length()) {
-            if (text.startsWith("${", at)) {
-                int end = end(text, at);
-                if (end < 0) {
-                    literal.append(text.substring(at).replace("$$", "$"));
-                    break;
-                }
-                literals.add(literal.toString());
-                literal.setLength(0);
-                at = end;
-            } else {
-                literal.append(text.charAt(at));
-                at += text.startsWith("$$", at) ? 2 : 1;
+        int from = 0;
+        while (true) {
+            int start = ReferenceSyntax.start(text, from);
+            int end = start < 0 ? -1 : ReferenceSyntax.closingBrace(text, start);
+            literals.add(text.substring(from, end < 0 ? text.length() : start).replace("$$", "$"));
+            if (end < 0) {
+                return new InterpolatedText(List.copyOf(literals));
             }
+            from = end + 1;
         }
-        literals.add(literal.toString());
-        return new InterpolatedText(List.copyOf(literals));
-    }
-
-    /** The index after the brace that closes the reference at {@code start}, or -1. */
-    private static int end(String text, int start) {
-        int depth = 0;
-        for (int at = start + 1; at < text.length(); at++) {
-            char next = text.charAt(at);
-            if (next == '{' && text.charAt(at - 1) == '$') {
-                depth++;
-            } else if (next == '}' && --depth == 0) {
-                return at + 1;
-            }
-        }
-        return -1;
     }
 
     boolean isEmpty() {

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.blueprint.collector;
 
 import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.lib.base.ReferenceSyntax;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,42 +32,19 @@ final class EnvSyntax {
 
     /** What is odd about {@code text}; empty when nothing is. */
     static Optional<String> problem(String text) {
-        int at = 0;
-        while (true) {
-            int dollar = text.indexOf('$', at);
-            if (dollar < 0 || dollar + 1 == text.length()) {
-                return Optional.empty();
-            }
-            char next = text.charAt(dollar + 1);
-            if (next != '{') {
-                at = dollar + (next == '$' ? 2 : 1);
-                continue;
-            }
-            int end = closing(text, dollar + 2);
+        int start = ReferenceSyntax.start(text, 0);
+        while (start >= 0) {
+            int end = ReferenceSyntax.closingBrace(text, start);
             if (end < 0) {
                 return Optional.of("a ${ is not closed in " + Quote.of(text));
             }
-            Optional<String> problem = reference(text.substring(dollar + 2, end));
+            Optional<String> problem = reference(text.substring(start + 2, end));
             if (problem.isPresent()) {
                 return problem;
             }
-            at = end + 1;
+            start = ReferenceSyntax.start(text, end + 1);
         }
-    }
-
-    static int closing(String text, int from) {
-        int depth = 1;
-        for (int at = from; at < text.length(); at++) {
-            if (text.startsWith("${", at)) {
-                depth++;
-            } else if (text.charAt(at) == '}') {
-                depth--;
-                if (depth == 0) {
-                    return at;
-                }
-            }
-        }
-        return -1;
+        return Optional.empty();
     }
 
     private static Optional<String> reference(String content) {

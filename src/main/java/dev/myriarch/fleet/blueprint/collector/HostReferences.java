@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.blueprint.collector;
 
+import dev.myriarch.lib.base.ReferenceSyntax;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.SortedSet;
@@ -29,19 +30,16 @@ public final class HostReferences {
     }
 
     private static void scan(String text, int depth, Set<String> found) {
-        int at = text.indexOf('$');
-        while (at >= 0 && found.size() < MAX_REFERENCES) {
-            int next = at + (text.startsWith("$$", at) ? 2 : 1);
-            if (text.startsWith("${", at)) {
-                // A reference ends on its line; the limit keeps unclosed ones from costing more.
-                String rest = text.substring(at + 2, Math.min(text.length(), at + MAX_LENGTH));
-                int end = EnvSyntax.closing(rest, 0);
-                if (end >= 0 && rest.lastIndexOf('\n', end) < 0) {
-                    add(rest.substring(0, end), depth, found);
-                    next = at + 2 + end;
-                }
+        int start = ReferenceSyntax.start(text, 0);
+        while (start >= 0 && found.size() < MAX_REFERENCES) {
+            // A reference ends on its line; the limit keeps unclosed ones from costing more.
+            String rest = text.substring(start, Math.min(text.length(), start + MAX_LENGTH));
+            int end = ReferenceSyntax.closingBrace(rest, 0);
+            boolean closed = end >= 0 && rest.lastIndexOf('\n', end) < 0;
+            if (closed) {
+                add(rest.substring(2, end), depth, found);
             }
-            at = text.indexOf('$', next);
+            start = ReferenceSyntax.start(text, start + (closed ? end : 1));
         }
     }
 
