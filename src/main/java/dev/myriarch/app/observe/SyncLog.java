@@ -2,6 +2,7 @@ package dev.myriarch.app.observe;
 
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.sync.SyncOutcome;
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
@@ -25,7 +26,7 @@ public final class SyncLog {
                 LOG.log(
                         Level.INFO,
                         "applied revision {0}: {1} {2} changed",
-                        shorten(revision),
+                        ShortRevision.of(revision),
                         changed.size(),
                         changed.size() == 1 ? "object" : "objects");
                 issues(warnings);
@@ -34,14 +35,14 @@ public final class SyncLog {
                 LOG.log(
                         Level.ERROR,
                         "revision {0} has errors and is not applied; what was active stays active",
-                        shorten(revision));
+                        ShortRevision.of(revision));
                 issues(issues);
             }
             case SyncOutcome.HeldBack(String revision, Issue reason) ->
                     LOG.log(
                             Level.ERROR,
                             "revision {0} waits: {1}",
-                            shorten(revision),
+                            ShortRevision.of(revision),
                             reason.message());
             case SyncOutcome.Failed(String message) ->
                     LOG.log(Level.ERROR, "the repository cannot be read: {0}", message);
@@ -87,9 +88,5 @@ public final class SyncLog {
             text.append(" (").append(issue.object()).append(')');
         }
         return text.toString();
-    }
-
-    private static String shorten(String revision) {
-        return revision.length() > 12 ? revision.substring(0, 12) : revision;
     }
 }

@@ -10,6 +10,7 @@ import dev.myriarch.distribution.release.Release;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -22,7 +23,6 @@ import java.util.Optional;
 /** The words of every notification: what happened, and what to do next. */
 public final class Notices {
     private static final int SHOWN = 5;
-    private static final int REVISION_DIGITS = 7;
 
     private Notices() {}
 
@@ -149,7 +149,7 @@ public final class Notices {
                 .formatted(
                         change.fleet(),
                         RolloutPurpose.previousRevision(rollout)
-                                .map(revision -> " --to " + shortRevision(revision))
+                                .map(revision -> " --to " + ShortRevision.compact(revision))
                                 .orElse(""));
     }
 
@@ -158,11 +158,9 @@ public final class Notices {
     }
 
     private static String shortTarget(Rollout rollout) {
-        return isConfig(rollout) ? shortRevision(rollout.change().to()) : rollout.change().to();
-    }
-
-    private static String shortRevision(String revision) {
-        return revision.substring(0, Math.min(REVISION_DIGITS, revision.length()));
+        return isConfig(rollout)
+                ? ShortRevision.compact(rollout.change().to())
+                : rollout.change().to();
     }
 
     private static Map<String, String> facts(
@@ -215,11 +213,7 @@ public final class Notices {
                 .limit(SHOWN)
                 .forEach(issue ->
                         facts.putIfAbsent(issue.file() + ":" + issue.line(), issue.message()));
-        String newest =
-                status.latest()
-                        .map(Commit::sha)
-                        .map(sha -> sha.substring(0, Math.min(REVISION_DIGITS, sha.length())))
-                        .orElse("");
+        String newest = status.latest().map(Commit::sha).map(ShortRevision::compact).orElse("");
         boolean isRefused = status.message().isEmpty();
         if (isRefused && status.unconfirmed().isPresent()) {
             return new Notification(

@@ -8,6 +8,7 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.AuditEvent;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class FleetReverts {
             refusal =
                     Optional.of(
                             "the server cannot read revision %s any more; choose another one"
-                                    .formatted(RevertTargets.brief(revision.get())));
+                                    .formatted(ShortRevision.of(revision.get())));
         } else {
             refusal = context.upgradeRefusal().or(() -> refusal(revision.get(), diff, pin));
         }
@@ -75,7 +76,7 @@ public final class FleetReverts {
     }
 
     private static Optional<String> refusal(String revision, RevertDiff diff, Optional<Pin> pin) {
-        String name = RevertTargets.brief(revision);
+        String name = ShortRevision.of(revision);
         if (diff.agents() > 0 && diff.errors() == diff.agents()) {
             return Optional.of(
                     "revision %s renders for no agent of the fleet: %s"

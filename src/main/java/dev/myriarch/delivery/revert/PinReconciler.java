@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class PinReconciler {
                             (active.fleet(pin.fleet()).isPresent()
                                             ? "revision %s no longer has the reverted change"
                                             : "revision %s deletes the fleet")
-                                    .formatted(RevertTargets.brief(active.revision())));
+                                    .formatted(ShortRevision.of(active.revision())));
         };
     }
 

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +20,6 @@ import java.util.stream.Stream;
  */
 public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optional<Pin> pin) {
     private static final int MIN_DIGITS = 4;
-    private static final int SHORT_DIGITS = 12;
-
-    /** A revision as messages show it. */
-    public static String brief(String revision) {
-        return revision.substring(0, Math.min(SHORT_DIGITS, revision.length()));
-    }
 
     /** Each revision once. */
     List<EarlierRevision> distinct() {
@@ -76,7 +71,7 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
                                         ? "it has none"
                                         : "choose from "
                                                 + all.stream()
-                                                        .map(RevertTargets::brief)
+                                                        .map(ShortRevision::of)
                                                         .collect(Collectors.joining(", "))));
     }
 
@@ -90,6 +85,8 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
         boolean isBefore =
                 earlier.stream()
                         .anyMatch(each -> !each.byRevert() && each.revision().equals(revision));
-        return isBefore && !last.equals(revision) ? brief(revision) + ".." + brief(last) : "";
+        return isBefore && !last.equals(revision)
+                ? ShortRevision.of(revision) + ".." + ShortRevision.of(last)
+                : "";
     }
 }

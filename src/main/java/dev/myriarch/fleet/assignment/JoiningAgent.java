@@ -8,6 +8,7 @@ import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,6 @@ record JoiningAgent(
         Agent agent,
         Optional<ComponentSet> components,
         AssignmentHistory history) {
-    private static final int REVISION_DIGITS = 12;
 
     /**
      * @param hash empty when the agent keeps what it has
@@ -108,7 +108,7 @@ record JoiningAgent(
         if (then.isEmpty()) {
             return withoutRevision(source.history(), assigned, why);
         }
-        String name = good.get().substring(0, Math.min(REVISION_DIGITS, good.get().length()));
+        String name = ShortRevision.of(good.get());
         return switch (render(revision.get(), then.get(), agent, components)) {
             case RenderResult.Failed failed ->
                     Offer.none(

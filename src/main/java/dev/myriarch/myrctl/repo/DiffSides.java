@@ -5,6 +5,7 @@ import dev.myriarch.fleet.gitops.io.GitException;
 import dev.myriarch.fleet.gitops.io.GitRevisions;
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import java.nio.file.Files;
@@ -127,7 +128,7 @@ final class DiffSides {
 
         private Snapshot revision(GitRevisions git, String commit) {
             String shown = cli.shown(folder);
-            String name = commit.substring(0, Math.min(12, commit.length())) + ":" + shown;
+            String name = ShortRevision.of(commit) + ":" + shown;
             return valid(Repository.of(name, git.read(commit), components));
         }
 

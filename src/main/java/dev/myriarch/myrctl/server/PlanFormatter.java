@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.report.Markdown;
@@ -15,7 +16,6 @@ import java.util.stream.Collectors;
  * each fleet.
  */
 final class PlanFormatter {
-    private static final int SHORT_REVISION = 12;
     private static final String LEFT_OUT =
             "\nThe diff is too long for a comment; `myrctl plan` shows it.\n";
 
@@ -147,8 +147,7 @@ final class PlanFormatter {
     private static String pin(Value pin) {
         String pinned =
                 "%s is pinned to %s"
-                        .formatted(
-                                plain(pin, "fleet"), RevertFormatter.brief(plain(pin, "revision")));
+                        .formatted(plain(pin, "fleet"), ShortRevision.of(plain(pin, "revision")));
         if (is(pin, "ends")) {
             return pinned + "; this revision ends the pin";
         }
@@ -269,8 +268,7 @@ final class PlanFormatter {
     }
 
     private static String sum(Value plan) {
-        String revision = plain(plan, "revision");
-        String name = revision.substring(0, Math.min(SHORT_REVISION, revision.length()));
+        String name = ShortRevision.of(plain(plan, "revision"));
         return isValid(plan)
                 ? "revision %s changes %d of %s"
                         .formatted(name, ResponseFields.number(plan, "changed"), agents(plan))

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.stream.Collectors;
 
 /** Formats the plan of a revert, and the result of an action on a fleet, as text. */
 final class RevertFormatter {
-    private static final int SHORT_REVISION = 12;
 
     private RevertFormatter() {}
 
@@ -20,7 +20,7 @@ final class RevertFormatter {
             out.append(
                     "%s  ran until %s, replaced by %s\n"
                             .formatted(
-                                    brief(plain(each, "commit.sha")),
+                                    ShortRevision.of(plain(each, "commit.sha")),
                                     plain(each, "replacedAt").replaceFirst("\\.\\d+Z$", "Z"),
                                     commit(each.at("replacedBy"))));
         }
@@ -47,7 +47,7 @@ final class RevertFormatter {
                 "reverting %s to %s changes %d of %s, in the waves of the policy %s%s\n"
                         .formatted(
                                 OutputText.plain(fleet),
-                                brief(plain(plan, "to")),
+                                ShortRevision.of(plain(plan, "to")),
                                 ResponseFields.number(plan, "changed"),
                                 Plural.of(ResponseFields.number(plan, "agents"), "agent"),
                                 plain(plan, "policyName"),
@@ -80,11 +80,7 @@ final class RevertFormatter {
 
     private static String commit(Value commit) {
         String subject = ResponseFields.text(commit, "message").lines().findFirst().orElse("");
-        return (brief(plain(commit, "sha")) + " " + OutputText.plain(subject)).strip();
-    }
-
-    static String brief(String revision) {
-        return revision.substring(0, Math.min(SHORT_REVISION, revision.length()));
+        return (ShortRevision.of(plain(commit, "sha")) + " " + OutputText.plain(subject)).strip();
     }
 
     private static String plain(Value value, String path) {

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.view;
 
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -7,7 +8,6 @@ import java.util.regex.Pattern;
 /** Short forms of IDs and hashes. */
 public final class ShortId {
     private static final int LENGTH = 8;
-    private static final int HASH_LENGTH = 7;
     private static final Pattern UUID =
             Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
     private static final Pattern PART = Pattern.compile("[0-9a-fA-F][0-9a-fA-F-]{7,34}");
@@ -22,7 +22,7 @@ public final class ShortId {
 
     /** A commit or configuration hash as Git abbreviates it; other text is unchanged. */
     public static String ofHash(String text) {
-        return HASH.matcher(text).matches() ? text.substring(0, HASH_LENGTH) : text;
+        return HASH.matcher(text).matches() ? ShortRevision.compact(text) : text;
     }
 
     public static boolean isFull(String text) {

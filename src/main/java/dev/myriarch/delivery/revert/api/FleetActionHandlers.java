@@ -5,7 +5,6 @@ import dev.myriarch.delivery.revert.FleetContext;
 import dev.myriarch.delivery.revert.FleetRestarts;
 import dev.myriarch.delivery.revert.FleetReverts;
 import dev.myriarch.delivery.revert.RevertPlan;
-import dev.myriarch.delivery.revert.RevertTargets;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.assignment.Pin;
@@ -17,6 +16,7 @@ import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiRequest;
 import dev.myriarch.lib.http.rest.ApiResponse;
@@ -131,7 +131,7 @@ public final class FleetActionHandlers {
                                         : "the rollout will start once the leader has planned it");
         return result(
                 "fleet %s is pinned to %s; %s"
-                        .formatted(pin.fleet(), RevertTargets.brief(pin.revision()), outcome),
+                        .formatted(pin.fleet(), ShortRevision.of(pin.revision()), outcome),
                 rollout.map(Rollout::id),
                 Optional.of(bodies.pin(pin)),
                 List.of());
@@ -169,7 +169,7 @@ public final class FleetActionHandlers {
                         found.fleet().name(), caller.reference(), body.reason().orElse("").strip());
         return result(
                 "fleet %s follows revision %s again, under its policy"
-                        .formatted(pin.fleet(), RevertTargets.brief(found.active().revision())),
+                        .formatted(pin.fleet(), ShortRevision.of(found.active().revision())),
                 Optional.empty(),
                 Optional.empty(),
                 List.of());

@@ -1,4 +1,4 @@
-/** Names that server and hosts must read alike: {@link DistributionNames}. */
+/** Names that server, hosts and clients must read and write alike: {@link DistributionNames}. */
 @NullMarked
 package dev.myriarch.lib.base.names;
 
