@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 
 /**
  * Launches a job template of AWX for the hosts to update. A job without its limit would run on
@@ -105,10 +106,9 @@ final class AwxLauncher implements Launcher {
                                 new LaunchException(
                                         "the AWX job template %d has no inventory; assign the one that contains the hosts"
                                                 .formatted(awx.jobTemplateId())));
-        List<String> all = List.copyOf(new TreeSet<>(names));
         Set<String> groups = new HashSet<>();
-        for (int from = 0; from < all.size(); from += NAMES) {
-            List<String> some = all.subList(from, Math.min(from + NAMES, all.size()));
+        for (List<String> some :
+                new TreeSet<>(names).stream().gather(Gatherers.windowFixed(NAMES)).toList()) {
             OutboundResponse response =
                     api.get(
                             "inventories/%s/groups/?page_size=%d&name__in=%s"

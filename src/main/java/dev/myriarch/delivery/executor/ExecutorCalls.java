@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * Calls executors, with one thread per rollout, so that a slow receiver delays no other rollout.
@@ -294,13 +295,9 @@ public final class ExecutorCalls implements EffectDispatcher, AutoCloseable {
                                 .computeIfAbsent(each.version(), _ -> new ArrayList<>())
                                 .add(each));
         int most = Math.min(size, MOST_AGENTS);
-        List<List<Effect.Update>> parts = new ArrayList<>();
-        for (List<Effect.Update> same : byVersion.values()) {
-            for (int from = 0; from < same.size(); from += most) {
-                parts.add(same.subList(from, Math.min(from + most, same.size())));
-            }
-        }
-        return parts;
+        return byVersion.values().stream()
+                .flatMap(same -> same.stream().gather(Gatherers.windowFixed(most)))
+                .toList();
     }
 
     /** Without agents that were deleted meanwhile. */

@@ -33,6 +33,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /**
  * The OpAMP server of one replica. {@link #handler} goes on the OpAMP path of the listener. The
@@ -305,9 +306,7 @@ public final class OpampServer implements AutoCloseable {
     }
 
     private void publish(List<AgentId> ids) {
-        for (int from = 0; from < ids.size(); from += CHUNK) {
-            manager.publish(ids.subList(from, Math.min(from + CHUNK, ids.size())));
-        }
+        ids.stream().gather(Gatherers.windowFixed(CHUNK)).forEach(manager::publish);
     }
 
     /** Serves the peers that were admitted. */

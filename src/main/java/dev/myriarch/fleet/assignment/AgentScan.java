@@ -5,6 +5,7 @@ import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /** Iterates over all agents, loading them in batches. Thread-safe. */
 record AgentScan(AgentStore agents, AssignmentStore assignments) {
@@ -15,9 +16,8 @@ record AgentScan(AgentStore agents, AssignmentStore assignments) {
     }
 
     static void each(AgentStore agents, List<AgentId> ids, Consumer<Agent> consumer) {
-        for (int from = 0; from < ids.size(); from += CHUNK) {
-            agents.findBriefly(ids.subList(from, Math.min(from + CHUNK, ids.size())))
-                    .forEach(consumer);
-        }
+        ids.stream()
+                .gather(Gatherers.windowFixed(CHUNK))
+                .forEach(chunk -> agents.findBriefly(chunk).forEach(consumer));
     }
 }

@@ -31,6 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 
 /**
  * Loads, decides, stores and tells. Thread-safe: replicas may evaluate the same agent at the same
@@ -163,9 +164,7 @@ public final class AssignmentService implements AgentAssigner {
         List<Future<Integer>> chunks = new ArrayList<>();
         try (ExecutorService workers =
                 Executors.newFixedThreadPool(WORKERS, Thread.ofVirtual().factory())) {
-
-            for (int from = 0; from < ids.size(); from += CHUNK) {
-                List<AgentId> chunk = ids.subList(from, Math.min(from + CHUNK, ids.size()));
+            for (List<AgentId> chunk : ids.stream().gather(Gatherers.windowFixed(CHUNK)).toList()) {
                 chunks.add(workers.submit(() -> reassign(chunk, new Pass())));
             }
         }

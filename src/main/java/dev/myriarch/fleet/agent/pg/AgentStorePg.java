@@ -313,9 +313,8 @@ public final class AgentStorePg implements AgentStore {
     /** Returns those that the statement left out. */
     private List<AgentId> touch(String sql, List<AgentId> agents, Map<AgentId, Instant> lastSeen) {
         List<AgentId> left = new ArrayList<>();
-        for (int from = 0; from < agents.size(); from += CHANGED_TOGETHER) {
-            List<AgentId> some =
-                    agents.subList(from, Math.min(from + CHANGED_TOGETHER, agents.size()));
+        for (List<AgentId> some :
+                agents.stream().gather(Gatherers.windowFixed(CHANGED_TOGETHER)).toList()) {
             List<UUID> ids = some.stream().map(AgentId::uuid).toList();
             List<String> times = some.stream().map(lastSeen::get).map(String::valueOf).toList();
             left.addAll(

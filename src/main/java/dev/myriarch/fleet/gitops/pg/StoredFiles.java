@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Gatherers;
 
 /** The table {@code gitops_files}. */
 final class StoredFiles {
@@ -38,15 +39,11 @@ final class StoredFiles {
                 gone.keySet().stream()
                         .<Jdbc.Binder>map(path -> parameters -> parameters.text(path))
                         .toList());
-        for (int from = 0; from < changed.size(); from += BATCH) {
-            jdbc.batch(
-                    UPSERT,
-                    changed.subList(from, Math.min(from + BATCH, changed.size())).stream()
-                            .<Jdbc.Binder>map(file ->
-                                    parameters ->
-                                            parameters.text(file.path()).bytes(file.content()))
-                            .toList());
-        }
+        changed.stream()
+                .<Jdbc.Binder>map(
+                        file -> parameters -> parameters.text(file.path()).bytes(file.content()))
+                .gather(Gatherers.windowFixed(BATCH))
+                .forEach(batch -> jdbc.batch(UPSERT, batch));
     }
 
     private static Map<String, String> stored(Jdbc jdbc) {

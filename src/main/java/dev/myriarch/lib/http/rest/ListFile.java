@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /** A list of any length as a file, which is made while it is sent. */
 public final class ListFile {
@@ -88,9 +89,8 @@ public final class ListFile {
             BooleanSupplier stillAllowed,
             Function<List<K>, Map<K, Value.Mapping>> read) {
         return taker -> {
-            for (int from = 0; from < keys.size(); from += PIECE) {
+            for (List<K> piece : keys.stream().gather(Gatherers.windowFixed(PIECE)).toList()) {
                 requireAllowed(stillAllowed);
-                List<K> piece = keys.subList(from, Math.min(keys.size(), from + PIECE));
                 Map<K, Value.Mapping> items = read.apply(piece);
                 for (K key : piece) {
                     Value.Mapping item = items.get(key);

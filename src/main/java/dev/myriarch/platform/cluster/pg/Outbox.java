@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 
 /**
  * Events that wait to be sent. Agents of one kind of event come together, and an event that is
@@ -128,12 +129,11 @@ final class Outbox {
             List<BusEvent> taken = new ArrayList<>(others);
             others.clear();
             for (Kind kind : Kind.values()) {
-                List<AgentId> ids = List.copyOf(agentsOf(kind));
+                agentsOf(kind).stream()
+                        .gather(Gatherers.windowFixed(AGENTS_PER_EVENT))
+                        .map(kind.event)
+                        .forEach(taken::add);
                 agentsOf(kind).clear();
-                for (int from = 0; from < ids.size(); from += AGENTS_PER_EVENT) {
-                    int to = Math.min(ids.size(), from + AGENTS_PER_EVENT);
-                    taken.add(kind.event.apply(ids.subList(from, to)));
-                }
             }
             return taken;
         } finally {
