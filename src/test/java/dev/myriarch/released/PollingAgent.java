@@ -18,17 +18,24 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * A fake of a supervisor with a healthy collector, over OpAMP's HTTP transport. Its whole state is
- * the message that it sends, so that a recording can store it beside the database. Not thread-safe.
+ * the message that it sends, so that a recording can store it beside the database. A collector
+ * whose configuration has a sampler also reports its data flow. Not thread-safe.
  */
 final class PollingAgent {
     /** Reports status, health and both configurations, and accepts remote configuration. */
     private static final long CAPABILITIES = 0x1 | 0x2 | 0x4 | 0x800 | 0x1000;
 
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
+    private static final Pattern SAMPLING = Pattern.compile("sampling_percentage: (\\d+)");
+
     private final AgentToServer.Builder state;
+    private Instant nextTelemetryAt = Instant.MIN;
 
     private PollingAgent(AgentToServer.Builder state) {
         this.state = state;
@@ -80,14 +87,7 @@ final class PollingAgent {
     /** Reports its state, and returns the configuration that the server offers. */
     Optional<AgentRemoteConfig> report(ServerProcess server, String token) {
         HttpResponse<byte[]> response =
-                server.send(
-                        "/v1/opamp",
-                        token,
-                        HttpRequest.newBuilder()
-                                .header("Content-Type", "application/x-protobuf")
-                                .POST(
-                                        HttpRequest.BodyPublishers.ofByteArray(
-                                                state.build().toByteArray())));
+                post(server, "/v1/opamp", token, state.build().toByteArray());
         if (response.statusCode() == 429) {
             return Optional.empty();
         }
@@ -112,10 +112,46 @@ final class PollingAgent {
             startCollector(server.now());
             Optional<AgentRemoteConfig> _ = report(server, token);
         }
+        reportDataFlow(server, token);
         return offer.isPresent();
     }
 
+    void logWarning(ServerProcess server, String token, String text) {
+        byte[] request = telemetry(server.now()).warning(text);
+        assertThat(post(server, "/otlp/v1/logs", token, request).statusCode()).isEqualTo(200);
+    }
+
+    private void reportDataFlow(ServerProcess server, String token) {
+        Matcher sampling = SAMPLING.matcher(config());
+        if (!sampling.find()) {
+            return;
+        }
+        Instant now = server.now();
+        if (now.isAfter(nextTelemetryAt)) {
+            nextTelemetryAt = now.plus(REPORT_INTERVAL);
+            byte[] request = telemetry(now).metrics(Integer.parseInt(sampling.group(1)));
+            assertThat(post(server, "/otlp/v1/metrics", token, request).statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
+    private CollectorTelemetry telemetry(Instant now) {
+        Instant start = Instant.EPOCH.plusNanos(state.getHealth().getStartTimeUnixNano());
+        return new CollectorTelemetry(id(), start, now);
+    }
+
+    private static HttpResponse<byte[]> post(
+            ServerProcess server, String path, String token, byte[] message) {
+        return server.send(
+                path,
+                token,
+                HttpRequest.newBuilder()
+                        .header("Content-Type", "application/x-protobuf")
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(message)));
+    }
+
     private void startCollector(Instant now) {
+        nextTelemetryAt = now.plus(REPORT_INTERVAL);
         long nanos = Duration.between(Instant.EPOCH, now).toNanos();
         state.getHealthBuilder()
                 .setHealthy(true)

@@ -43,6 +43,11 @@ record Release(String commit) {
         return snapshot().contains("api GET /rollouts");
     }
 
+    /** Reverts, pins and the data flow check came in one release. */
+    boolean hasRevertsAndDataFlow() {
+        return snapshot().contains("api POST /rollouts/{id}/actions/accept-volume-drop");
+    }
+
     static String read(Path file) {
         try {
             return Files.readString(file);

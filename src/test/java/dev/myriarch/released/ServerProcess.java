@@ -86,8 +86,9 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Replaces the objects in the repository, and waits until the server has applied them. */
-    void commit(String objects) throws IOException {
+    /** Replaces a text in the repository, and waits until the server has applied the revision. */
+    void commit(String text, String replacement) throws IOException {
+        String objects = Files.readString(directory.resolve(OBJECTS)).replace(text, replacement);
         long before = appliedSyncs();
         Path next = Files.writeString(directory.resolve("next"), objects);
         Files.move(next, directory.resolve(OBJECTS), StandardCopyOption.ATOMIC_MOVE);
@@ -104,6 +105,29 @@ final class ServerProcess implements AutoCloseable {
         return api().get(path).at("items").elementsOrEmpty();
     }
 
+    Value newestRollout(String fleet) {
+        return api().get(
+                        "/rollouts/"
+                                + ApiClient.text(
+                                        items("/rollouts?limit=1&fleet=" + fleet).getFirst(),
+                                        "id"));
+    }
+
+    /** Lets the agents poll, and approves the last wave, until the fleet's rollout has finished. */
+    Value completeRollout(String fleet, Iterable<PollingAgent> agents, String token) {
+        approve(
+                awaitRollout(fleet, "waiting_approval", agents, token),
+                ServerRecording.WAVE_WITH_APPROVAL);
+        return awaitRollout(fleet, "completed", agents, token);
+    }
+
+    /** Returns the status of the response. */
+    int act(Value rollout, String action, String body) {
+        return api().post(
+                        "/rollouts/%s/actions/%s".formatted(ApiClient.text(rollout, "id"), action),
+                        body);
+    }
+
     /** Lets the agents poll until the newest rollout of the fleet has this status. */
     Value awaitRollout(String fleet, String status, Iterable<PollingAgent> agents, String token) {
         String newest = "/rollouts?limit=1&fleet=" + fleet;
@@ -116,9 +140,8 @@ final class ServerProcess implements AutoCloseable {
         return items(newest).getFirst();
     }
 
-    void approve(Value rollout, int wave) {
-        String path = "/rollouts/%s/actions/approve".formatted(ApiClient.text(rollout, "id"));
-        assertThat(api().post(path, "{\"wave\": %d}".formatted(wave))).isEqualTo(200);
+    private void approve(Value rollout, int wave) {
+        assertThat(act(rollout, "approve", "{\"wave\": %d}".formatted(wave))).isEqualTo(200);
     }
 
     void await(String what, BooleanSupplier condition) {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,6 @@ import java.util.TreeMap;
 
 /** Fills a database through the server of a release, and records it with what the release wrote. */
 final class ServerRecorder {
-    /** Arguments: the batch timeouts of the two fleets. */
     private static final String OBJECTS =
             """
             apiVersion: myriarch.dev/v1alpha1
@@ -60,7 +60,7 @@ final class ServerRecorder {
             spec:
               selector: {matchAttributes: {site.type: stores}}
               blueprint: base
-              parameters: {timeout: %s}
+              parameters: {timeout: 1s}
             ---
             apiVersion: myriarch.dev/v1alpha1
             kind: Fleet
@@ -68,7 +68,7 @@ final class ServerRecorder {
             spec:
               selector: {matchAttributes: {site.type: gateways}}
               blueprint: base
-              parameters: {timeout: %s, memoryPercent: 80}
+              parameters: {timeout: 1s, memoryPercent: 80}
             ---
             apiVersion: myriarch.dev/v1alpha1
             kind: RolloutPolicy
@@ -99,7 +99,9 @@ final class ServerRecorder {
 
     void record() throws IOException {
         Files.createDirectories(work.resolve("repository"));
-        Files.writeString(work.resolve(ServerProcess.OBJECTS), OBJECTS.formatted("1s", "1s"));
+        Files.writeString(
+                work.resolve(ServerProcess.OBJECTS),
+                OBJECTS + (release.hasRevertsAndDataFlow() ? RevertsAndDataFlow.OBJECTS : ""));
         try (TestDatabase database = TestDatabase.createEmpty()) {
             Path settings = ServerFiles.write(work, "", Build.dsn(database), release.snapshot());
             write(recording.settings(), Files.readString(settings));
@@ -116,7 +118,7 @@ final class ServerRecorder {
                 write(recording.agent(agent.getKey()), agent.getValue().text());
             }
             if (release.hasRollouts()) {
-                finishRollout(database);
+                finishRollouts(database);
             }
         }
         for (Map.Entry<String, PollingAgent> agent : agents.entrySet()) {
@@ -127,11 +129,14 @@ final class ServerRecorder {
     private void fill(ServerProcess server) throws IOException {
         server.await("the first revision is applied", () -> server.appliedSyncs() > 0);
         enroll(server);
-        server.commit(OBJECTS.formatted("2s", "1s"));
+        server.commit("parameters: {timeout: 1s}", "parameters: {timeout: 2s}");
         if (release.hasRollouts()) {
-            Value finished = completeRollout(server, STORES);
+            Value finished = server.completeRollout(STORES, agents.values(), enrollmentToken);
             createApiTokens(server);
-            server.commit(OBJECTS.formatted("2s", "3s"));
+            if (release.hasRevertsAndDataFlow()) {
+                new RevertsAndDataFlow(server, agents, enrollmentToken).start();
+            }
+            server.commit("{timeout: 1s, memoryPercent: 80}", "{timeout: 3s, memoryPercent: 80}");
             stopInSecondWave(server);
             download(
                     server,
@@ -159,7 +164,11 @@ final class ServerRecorder {
                                 "--label=env=test")
                         .getFirst();
         values.put(ServerRecording.ENROLLMENT_TOKEN, enrollmentToken);
-        for (String fleet : List.of(STORES, GATEWAYS)) {
+        List<String> fleets = new ArrayList<>(List.of(STORES, GATEWAYS));
+        if (release.hasRevertsAndDataFlow()) {
+            fleets.addAll(RevertsAndDataFlow.FLEETS);
+        }
+        for (String fleet : fleets) {
             for (int number = 1; number <= 3; number++) {
                 String hostName = fleet + "-" + number;
                 agents.put(hostName, PollingAgent.create(hostName, fleet, server.now()));
@@ -179,13 +188,6 @@ final class ServerRecorder {
                 });
     }
 
-    private Value completeRollout(ServerProcess server, String fleet) {
-        server.approve(
-                server.awaitRollout(fleet, "waiting_approval", agents.values(), enrollmentToken),
-                ServerRecording.WAVE_WITH_APPROVAL);
-        return server.awaitRollout(fleet, "completed", agents.values(), enrollmentToken);
-    }
-
     /** The first agent applies the change; the second is offered it and has not applied it. */
     private void stopInSecondWave(ServerProcess server) {
         server.await(
@@ -201,10 +203,13 @@ final class ServerRecorder {
                                         each -> each.report(server, enrollmentToken).isPresent()));
     }
 
-    private void finishRollout(TestDatabase database) {
+    private void finishRollouts(TestDatabase database) {
         try (ServerProcess server = ServerProcess.start(build, work, database)) {
             server.awaitReady();
-            Value _ = completeRollout(server, GATEWAYS);
+            Value _ = server.completeRollout(GATEWAYS, agents.values(), enrollmentToken);
+            if (release.hasRevertsAndDataFlow()) {
+                new RevertsAndDataFlow(server, agents, enrollmentToken).finish();
+            }
             server.stop();
         }
     }

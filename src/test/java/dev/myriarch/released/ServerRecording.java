@@ -21,6 +21,17 @@ record ServerRecording(Path directory) {
     /** The fleet whose rollout is in its second wave; the third needs an approval. */
     static final String GATEWAYS = "gateways";
 
+    /** The fleet whose revert has finished, so that it is pinned. */
+    static final String KIOSKS = "kiosks";
+
+    /** The pinned fleet whose revert is awaiting the approval of its third wave. */
+    static final String BRANCHES = "branches";
+
+    /** The fleet with data flow history, whose rollout is paused for a volume drop. */
+    static final String EDGE = "edge";
+
+    static final String COLLECTOR_WARNING = "the test collector is low on memory";
+
     static final int WAVE_WITH_APPROVAL = 2;
 
     static final String DUMPED_AT = "dumpedAt";

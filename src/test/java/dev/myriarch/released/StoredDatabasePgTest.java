@@ -1,6 +1,7 @@
 package dev.myriarch.released;
 
 import static dev.myriarch.released.ServerRecording.GATEWAYS;
+import static dev.myriarch.released.ServerRecording.STORES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
@@ -81,6 +82,7 @@ class StoredDatabasePgTest {
         ServerRecording recording = ServerRecording.of(release);
         restore(recording);
         Map<String, List<Value>> history = new TreeMap<>(DatabaseDump.rows(database));
+        int rollouts = history.getOrDefault("rollouts", List.of()).size();
         history.keySet().retainAll(HISTORY);
         Map<String, PollingAgent> agents = recording.agents();
         String token = recording.value(ServerRecording.ENROLLMENT_TOKEN).orElseThrow();
@@ -92,20 +94,24 @@ class StoredDatabasePgTest {
                     .containsExactlyInAnyOrderElementsOf(
                             agents.values().stream().map(agent -> agent.id().toString()).toList());
             assertApiTokensKeepTheirState(server, recording);
+            RevertsAndDataFlow reverts = new RevertsAndDataFlow(server, agents, token);
+            if (release.hasRevertsAndDataFlow()) {
+                reverts.assertState();
+            }
             if (release.hasRollouts()) {
-                assertThat(server.items("/rollouts"))
-                        .extracting(rollout -> ApiClient.text(rollout, "status"))
+                assertThat(List.of(GATEWAYS, STORES))
+                        .extracting(fleet -> ApiClient.text(server.newestRollout(fleet), "status"))
                         .containsExactly("running", "completed");
-                server.approve(
-                        server.awaitRollout(GATEWAYS, "waiting_approval", agents.values(), token),
-                        ServerRecording.WAVE_WITH_APPROVAL);
-                Value done = server.awaitRollout(GATEWAYS, "completed", agents.values(), token);
+                Value done = server.completeRollout(GATEWAYS, agents.values(), token);
                 assertThat(done.at("counts").at("succeeded")).isEqualTo(Value.of(3));
             }
+            if (release.hasRevertsAndDataFlow()) {
+                reverts.finish();
+            }
             assertSameBytes(server, recording, agents, token);
-            awaitPlanningOfLaterChange(server, recording);
+            awaitPlanningOfLaterChange(server);
             // The recorded rollouts, and the one of the later change.
-            assertThat(server.items("/rollouts")).hasSize(release.hasRollouts() ? 3 : 1);
+            assertThat(server.items("/rollouts")).hasSize(rollouts + 1);
             server.stop();
         }
         assertThat(DatabaseDump.losses(history, DatabaseDump.rows(database)))
@@ -168,10 +174,9 @@ class StoredDatabasePgTest {
      * A rollout that the upgrade caused would be planned no later than that of a change made after
      * it, so waiting for the latter replaces a fixed pause.
      */
-    private static void awaitPlanningOfLaterChange(ServerProcess server, ServerRecording recording)
-            throws IOException {
+    private static void awaitPlanningOfLaterChange(ServerProcess server) throws IOException {
         List<String> before = ids(server.items("/rollouts"));
-        server.commit(Files.readString(recording.objects()).replace("timeout: 2s", "timeout: 9s"));
+        server.commit("timeout: 2s", "timeout: 9s");
         server.await("a new rollout", () -> !before.containsAll(ids(server.items("/rollouts"))));
     }
 

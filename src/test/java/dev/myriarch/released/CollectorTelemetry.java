@@ -1,0 +1,98 @@
+package dev.myriarch.released;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnknownFieldSet.Field;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The OTLP requests in which a collector reports about itself. It receives 100 log records a second
+ * and exports a share of them. Field numbers are those of opentelemetry-proto 1.
+ *
+ * @param start of the collector process, and so of its counters
+ */
+record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
+    private static final int RECORDS_PER_SECOND = 100;
+    private static final int CUMULATIVE = 2;
+    private static final int WARN = 13;
+
+    byte[] metrics(int exportedPercent) {
+        long millis = Duration.between(start, now).toMillis();
+        long received = millis * RECORDS_PER_SECOND / 1000;
+        return request(
+                join(
+                        counter("process_uptime", join(), millis / 1000),
+                        counter(
+                                "receiver_accepted_log_records",
+                                attribute(7, "receiver", "otlp"),
+                                received),
+                        counter(
+                                "exporter_sent_log_records",
+                                attribute(7, "exporter", "otlp_grpc"),
+                                received * exportedPercent / 100)));
+    }
+
+    byte[] warning(String text) {
+        return request(
+                message(2, fixed(1, nanos(now)), number(2, WARN), message(5, text(1, text))));
+    }
+
+    /** Metrics and logs have the same envelope: resources, their scopes, and the scopes' items. */
+    private byte[] request(UnknownFieldSet items) {
+        UnknownFieldSet resource =
+                message(1, attribute(1, "service.instance.id", agent.toString()));
+        return message(1, resource, message(2, items)).toByteArray();
+    }
+
+    private UnknownFieldSet counter(String name, UnknownFieldSet attributes, long value) {
+        UnknownFieldSet point =
+                message(
+                        1,
+                        fixed(2, nanos(start)),
+                        fixed(3, nanos(now)),
+                        fixed(6, value),
+                        attributes);
+        return message(
+                2,
+                text(1, "otelcol_" + name),
+                message(7, point, number(2, CUMULATIVE), number(3, 1)));
+    }
+
+    private static long nanos(Instant time) {
+        return Duration.between(Instant.EPOCH, time).toNanos();
+    }
+
+    private static UnknownFieldSet attribute(int field, String key, String value) {
+        return message(field, text(1, key), message(2, text(1, value)));
+    }
+
+    private static UnknownFieldSet message(int field, UnknownFieldSet... parts) {
+        return of(field, Field.newBuilder().addLengthDelimited(join(parts).toByteString()));
+    }
+
+    private static UnknownFieldSet text(int field, String value) {
+        return of(field, Field.newBuilder().addLengthDelimited(ByteString.copyFromUtf8(value)));
+    }
+
+    private static UnknownFieldSet number(int field, long value) {
+        return of(field, Field.newBuilder().addVarint(value));
+    }
+
+    private static UnknownFieldSet fixed(int field, long value) {
+        return of(field, Field.newBuilder().addFixed64(value));
+    }
+
+    private static UnknownFieldSet of(int field, Field.Builder value) {
+        return UnknownFieldSet.newBuilder().addField(field, value.build()).build();
+    }
+
+    private static UnknownFieldSet join(UnknownFieldSet... parts) {
+        UnknownFieldSet.Builder all = UnknownFieldSet.newBuilder();
+        for (UnknownFieldSet part : parts) {
+            all.mergeFrom(part);
+        }
+        return all.build();
+    }
+}
