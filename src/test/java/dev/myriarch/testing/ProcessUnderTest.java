@@ -8,17 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A process that a test starts, with what it printed. Closing kills it and its children, so that
- * nothing outlives a test. It receives SIGINT even when the tests run as a background job.
+ * A process that a test starts, with what it printed. Closing kills it and its children; {@link
+ * ProcessCleanup} does that for a failed test. It receives SIGINT even when the tests run as a
+ * background job.
  */
 public final class ProcessUnderTest implements AutoCloseable {
     static {
         InterruptSignal.stopIgnoring();
     }
+
+    private static final Set<ProcessUnderTest> OPEN = ConcurrentHashMap.newKeySet();
 
     private final Process process;
     private final ReentrantLock lock = new ReentrantLock();
@@ -38,10 +43,18 @@ public final class ProcessUnderTest implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().putAll(environment);
         try {
-            return new ProcessUnderTest(builder.start());
+            ProcessUnderTest started = new ProcessUnderTest(builder.start());
+            OPEN.add(started);
+            ProcessWatchdog.watch(started.process.toHandle());
+            return started;
         } catch (IOException e) {
             throw new AssertionError("cannot start " + command.getFirst(), e);
         }
+    }
+
+    /** Those of this JVM that have been started and not closed. */
+    static Set<ProcessUnderTest> open() {
+        return Set.copyOf(OPEN);
     }
 
     /**
@@ -126,7 +139,8 @@ public final class ProcessUnderTest implements AutoCloseable {
     /** Sends the signal with the name, such as INT or KILL. */
     public void signal(String name) {
         try {
-            new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+            // The shell's own kill: a minimal system has no such program.
+            new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
         } catch (IOException e) {
             throw new AssertionError("cannot send a signal", e);
         } catch (InterruptedException e) {
@@ -173,6 +187,7 @@ public final class ProcessUnderTest implements AutoCloseable {
 
     @Override
     public void close() {
+        OPEN.remove(this);
         // The parent ends first: a supervisor would start its collector again.
         List<ProcessHandle> descendants = process.descendants().toList();
         process.destroyForcibly();
