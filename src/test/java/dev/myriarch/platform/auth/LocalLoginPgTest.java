@@ -23,6 +23,7 @@ final class LocalLoginPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final String CLIENT = "client";
     private static final Secret PASSWORD = new Secret("correct horse");
+    private static final PasswordHash HASH = PasswordHash.create(PASSWORD, new Random(1));
     private static final LoginOutcome REFUSED = new LoginOutcome.Refused();
 
     private final SettableClock clock = new SettableClock(Samples.NOW);
@@ -192,12 +193,11 @@ final class LocalLoginPgTest {
     }
 
     private AuthSettings withAdmin() {
-        PasswordHash hash = PasswordHash.create(PASSWORD, new Random(1));
         return new AuthSettings(
                 List.of(),
                 Optional.of(
                         new AuthSettings.BootstrapAdmin(
-                                "admin", Optional.of(() -> hash), Optional.of(this::readToken))),
+                                "admin", Optional.of(() -> HASH), Optional.of(this::readToken))),
                 Duration.ofHours(2),
                 Duration.ofHours(12),
                 Duration.ofDays(90),
