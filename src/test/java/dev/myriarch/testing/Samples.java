@@ -1,19 +1,25 @@
 package dev.myriarch.testing;
 
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 
 /**
- * Files that others wrote and that are no part of the project. They are read from the folder in the
- * system property {@code samples.dir}, else from {@code ../shared/samples}.
+ * Third-party files that are not in the repository. The environment variable {@code
+ * MYRIARCH_TEST_SAMPLES} or the system property {@code samples.dir} names their directory.
  */
 public final class Samples {
     private Samples() {}
 
-    /** A folder of them; where it is missing, the test is left out and a line says so. */
+    /** One subdirectory. Skips the test without the setting, and fails it with a wrong one. */
     public static Path folder(String name, Class<?> test) {
-        Path folder = Path.of(System.getProperty("samples.dir", "../shared/samples"), name);
-        Skip.unless(Files.isDirectory(folder), test, "there are no samples at " + folder);
+        String directory =
+                System.getProperty(
+                        "samples.dir", System.getenv().getOrDefault("MYRIARCH_TEST_SAMPLES", ""));
+        Skip.unless(
+                !directory.isEmpty(), test, "MYRIARCH_TEST_SAMPLES names no third-party samples");
+        Path folder = Path.of(directory, name);
+        assertThat(folder).isDirectory();
         return folder;
     }
 }

@@ -15,7 +15,8 @@ final class SkipTest {
 
     @Test
     void skipsInCiWhenTheReasonIsOnTheList() {
-        assertThatThrownBy(() -> Skip.abort("SKIPPED FooTest: there are no samples at x", true))
+        assertThatThrownBy(() ->
+                        Skip.abort("SKIPPED FooTest: MYRIARCH_TEST_SAMPLES names no samples", true))
                 .isInstanceOf(TestAbortedException.class);
     }
 

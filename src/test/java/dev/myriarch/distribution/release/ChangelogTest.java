@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.distribution.release.Release.Change;
 import dev.myriarch.distribution.release.Release.ChangeKind;
 import dev.myriarch.lib.base.SemanticVersion;
-import dev.myriarch.testing.Samples;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +44,7 @@ class ChangelogTest {
             - `all`: An entry whose heading was lost (#10)
             """;
 
-    private static Changelog.Section section(Changelog changelog, String version) {
+    static Changelog.Section section(Changelog changelog, String version) {
         return changelog.of(SemanticVersion.parseStrict(version).orElseThrow()).orElseThrow();
     }
 
@@ -97,36 +93,5 @@ class ChangelogTest {
         assertThat(section(changelog, "0.159.0").isWhole()).isFalse();
         assertThat(section(changelog, "0.159.1")).isEqualTo(new Changelog.Section(List.of(), true));
         assertThat(changelog.of(SemanticVersion.parseStrict("0.158.0").orElseThrow())).isEmpty();
-    }
-
-    /** Counted by hand with {@code grep} over the files. */
-    @Test
-    void realChangelogsAreReadWhole() throws IOException {
-        Path folder = Samples.folder("releases", getClass());
-        Changelog core = read(folder, "collector-CHANGELOG.md");
-        Changelog contrib = read(folder, "contrib-CHANGELOG.md");
-
-        assertThat(section(core, "0.159.0").changes()).isEmpty();
-        assertThat(section(core, "0.144.0").changes())
-                .extracting(Change::component)
-                .contains("exporter/otlp_grpc", "exporter/otlp_http");
-        assertThat(section(contrib, "0.163.0").changes())
-                .extracting(Change::component)
-                .containsExactly("cmd/opampsupervisor", "connector/failover", "exporter/signalfx");
-        assertThat(section(contrib, "0.158.0").changes())
-                .filteredOn(change -> change.kind() == ChangeKind.BREAKING)
-                .extracting(Change::component)
-                .containsExactly(
-                        "cmd/opampsupervisor",
-                        "receiver/icmpcheckreceiver",
-                        "receiver/oracledb",
-                        "receiver/postgresql");
-        for (int minor = 120; minor < 160; minor++) {
-            assertThat(section(core, "0." + minor + ".0").isWhole()).isTrue();
-        }
-    }
-
-    private static Changelog read(Path folder, String file) throws IOException {
-        return Changelog.read(Files.readString(folder.resolve(file)), "owner/name");
     }
 }

@@ -123,7 +123,7 @@ final class DocumentedConfigurationsCheck {
      */
     private static List<Issue> findings(Example example) {
         boolean hasIt = example.settings().contains("\"key\":\"attributes.bar\"");
-        return PublicConfigurationsTest.issues(example.configuration()).stream()
+        return TypicalConfigurationTest.issues(example.configuration()).stream()
                 .filter(issue -> !(hasIt && issue.path().endsWith("operators[2].key")))
                 .toList();
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.testing.Samples;
-import dev.myriarch.testing.TestRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,14 +18,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Configurations that others published, and copies of them with one mistake each that a real
- * collector refuses. They are not ours, so they are read from beside the checkout, where that has
- * them.
+ * collector refuses. They are {@link Samples}; {@link TypicalConfigurationTest} has each kind of
+ * mistake in a configuration of our own.
  */
 final class PublicConfigurationsTest {
-
-    /** What is said about a configuration that works, and is right. */
-    private static final Set<String> HINTS =
-            Set.of("unused_component", "deprecated_component", "bridge_selected");
 
     /** Parts of configurations: what a component needs stands in another file. */
     private static final Set<String> PARTS =
@@ -105,26 +100,12 @@ final class PublicConfigurationsTest {
 
     /** Errors and warnings about the blueprint that holds the configuration. */
     private static List<Issue> issues(Path file) throws IOException {
-        return issues(
+        return TypicalConfigurationTest.issues(
                 Files.readString(file)
                         .replace("\uFEFF", "")
                         .lines()
                         .filter(line -> !line.matches("(---|\\.\\.\\.)\\s*(#.*)?"))
                         .collect(Collectors.joining("\n")));
-    }
-
-    static List<Issue> issues(String config) {
-        return TestRepository.empty()
-                .blueprint("b", config)
-                .object("Fleet", "f", "selector: {matchAttributes: {os.type: linux}}\nblueprint: b")
-                .object(
-                        "SampleAgent",
-                        "s",
-                        "attributes: {os.type: linux}\ncollectorVersion: 0.149.0")
-                .issues()
-                .stream()
-                .filter(issue -> !HINTS.contains(issue.code()))
-                .toList();
     }
 
     private static String name(Path file) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * A repository that somebody else wrote, with its renderings, and a broken one for each issue code.
- * It is no part of the project; where it does not lie beside the checkout, a line says so.
+ * It is one of the {@link Samples}.
  */
 final class ReferenceRepositoryTest {
 

@@ -352,6 +352,33 @@ class ReleaseTrackerPgTest {
     }
 
     @Test
+    void releasesAndChangelogsComeFromAFolder() throws IOException {
+        Files.writeString(
+                folder.resolve("releases.json"),
+                list(release("0.160.0", 2, "", ".sha256"), complete("0.159.0", 1)));
+        Path changelogs = Files.createDirectory(folder.resolve("changelogs"));
+        Files.writeString(
+                changelogs.resolve("opentelemetry-collector.md"), "## v1.65.0/v0.159.0\n");
+        Files.writeString(
+                changelogs.resolve("opentelemetry-collector-contrib.md"),
+                BREAKING.formatted("0.159.0"));
+        tracker = tracker(new FolderReleases(folder, FakeGithub.CORE, FakeGithub.CONTRIB));
+
+        assertThat(tracker.look(false)).isEqualTo(Outcome.READ);
+
+        Release newest = stored("0.160.0");
+        assertThat(newest.program("linux", "amd64").orElseThrow().hasSignature()).isFalse();
+        assertThat(newest.program("windows", "amd64")).isEmpty();
+        assertThat(newest.changelogProblem().orElseThrow()).contains("no heading for 0.160.0");
+        Release older = stored("0.159.0");
+        assertThat(older.program("linux", "amd64").orElseThrow().isComplete()).isTrue();
+        assertThat(older.changes(Release.ChangeKind.BREAKING))
+                .extracting(Release.Change::component)
+                .containsExactly("receiver/filelog");
+        assertThat(lookAfter(Duration.ofHours(1))).isEqualTo(Outcome.UNCHANGED);
+    }
+
+    @Test
     void realReleasesComeFromAFolder() throws IOException {
         Path samples = Samples.folder("releases", getClass());
         Files.copy(samples.resolve("releases.json"), folder.resolve("releases.json"));
