@@ -163,6 +163,17 @@ outdated() {
     -o -type f -newer "$root/target/.built" -print -quit)" ]
 }
 
+# Prints the progress line $1 and runs the command $2..., whose output goes to target/build.log. A failure prints the
+# end of that output.
+build_step() {
+  local log=$root/target/build.log
+  echo "$1" >&2
+  mkdir -p "$root/target"
+  "${@:2}" >"$log" 2>&1 </dev/null && return
+  tail -n 60 "$log" >&2
+  fail "the build failed; the output is in $log"
+}
+
 # Builds the jar when it is outdated. Two starts at once in one checkout build one after the other.
 ensure_built() {
   outdated || return 0
@@ -171,9 +182,10 @@ ensure_built() {
   (
     ! command -v flock >/dev/null || flock 9
     if outdated; then
-      echo "building myriarch: this takes a few minutes, and is skipped when nothing changed" >&2
       started=$(mktemp)
-      maven -q -Pquick package -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}" >&2 || fail "the build failed, see above"
+      build_step "building the web UI" "$root/scripts/tools/build-web"
+      build_step "compiling the server (a minute or two)" \
+        maven -q package -DskipUi=true -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}"
       mv "$started" "$root/target/.built"
     fi
   ) 9>"$root/target/.build-lock"
@@ -191,10 +203,9 @@ go_program() {
 compile_tests() {
   local stamp=$root/target/test-classes/.compiled started
   if ! [ -f "$stamp" ] || [ -n "$(find "$root/pom.xml" "$root/api" "$root/src" -newer "$stamp" -print -quit)" ]; then
-    echo "compiling: this takes a few minutes, and is skipped when nothing changed" >&2
     started=$(mktemp)
-    maven -q -Pquick -DskipUi=true test-compile dependency:build-classpath \
-      -Dmdep.includeScope=test -Dmdep.outputFile="$root/target/test-classpath.txt" >&2
+    build_step "compiling the tests" maven -q -DskipUi=true test-compile dependency:build-classpath \
+      -Dmdep.includeScope=test -Dmdep.outputFile="$root/target/test-classpath.txt"
     mv "$started" "$stamp"
   fi
   test_classpath=$root/target/test-classes:$root/target/classes:$(cat "$root/target/test-classpath.txt")

@@ -1,11 +1,9 @@
-# What every change has to pass, and once a week what takes too long for that.
+# What every change has to pass: each stage of scripts/check in a job of its own.
 name: ci
 on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "17 3 * * 1"
   workflow_dispatch:
 permissions:
   contents: read
@@ -18,11 +16,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        script: >-
-          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["check", "checks/upgrade"]' || '["checks/reproducible", "checks/faults", "checks/catalogue"]') }}
+        stage: [test, error-prone, lint, packages, integration, scenarios]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -34,15 +30,18 @@ jobs:
           java-version: "25"
           cache: maven
       - name: Programs that the tests talk to
+        if: contains(fromJSON('["lint", "integration", "scenarios"]'), matrix.stage)
         run: |
           sudo apt-get update -qq
           sudo apt-get install -y -qq nginx haproxy pgbouncer openssh-server prometheus shellcheck
-      - run: scripts/"$SCRIPT"
+      - run: .ci/run "$STAGE"
         env:
-          SCRIPT: ${{ matrix.script }}
+          STAGE: ${{ matrix.stage }}
       - if: always() # a scenario that passed on its rerun has its failure in the reports
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
-          name: reports-of-job-${{ strategy.job-index }}
-          path: target/surefire-reports
+          name: reports-${{ matrix.stage }}
+          path: |
+            target/surefire-reports
+            target/*-logs
           if-no-files-found: ignore

@@ -72,6 +72,8 @@ if (!isStamped(installed, installDigest)) {
 }
 if (!isStamped(built, buildDigest) || !existsSync(page)) {
   rmSync(built, { force: true });
-  npm('run', 'build');
+  // Without tsc, which `npm run lint` runs.
+  npm('run', 'generate');
+  npm('run', 'bundle');
   writeFileSync(built, buildDigest);
 }

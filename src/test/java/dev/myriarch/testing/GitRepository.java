@@ -17,9 +17,11 @@ public final class GitRepository {
         this.folder = folder;
     }
 
-    /** Makes a folder a repository; {@code test} is left out where there is no git. */
+    /** Makes a folder a repository. The build needs Git too, so {@code test} fails without it. */
     public static GitRepository in(Path folder, Class<?> test) {
-        Skip.unless(isInstalled(), test, "git is not installed");
+        if (!isInstalled()) {
+            throw new AssertionError(test.getSimpleName() + " needs git, which is not installed");
+        }
         GitRepository repository = new GitRepository(folder);
         repository.git("init", "--quiet", "--initial-branch=main");
         return repository;

@@ -46,6 +46,10 @@ public final class DevCommand implements Callable<Integer> {
     @Option(names = "--default-gitops", paramLabel = "DIR", hidden = true)
     private Path defaultGitops = Path.of("examples/quickstart");
 
+    /** For scripts/dev, whose output has to begin with the URL and the password. */
+    @Option(names = "--quiet-start", hidden = true)
+    private boolean quietStart;
+
     @Option(
             names = {"--state", "--data-dir"},
             paramLabel = "DIR",
@@ -126,6 +130,7 @@ public final class DevCommand implements Callable<Integer> {
                         defaultGitops);
         LogSetup.apply(options.config().telemetry());
         ConfigFiles.logWarnings(Optional.ofNullable(config));
+        Runnable unmute = quietStart ? LogSetup.muteInfo() : () -> {};
         return ServerRunner.run(
                 options.config().server().shutdownTimeout(),
                 fail -> {
@@ -137,6 +142,7 @@ public final class DevCommand implements Callable<Integer> {
                     DevServer server =
                             DevServer.start(options, InstantSource.system(), databaseEnded);
                     print(server);
+                    unmute.run();
                     return server;
                 });
     }

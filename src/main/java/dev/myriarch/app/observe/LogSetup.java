@@ -50,6 +50,15 @@ public final class LogSetup {
                         : new TextLogFormatter());
     }
 
+    /** Leaves out INFO lines until the result is run. Has no effect at another log level. */
+    public static Runnable muteInfo() {
+        Level before = ROOT.getLevel();
+        if (Level.INFO.equals(before)) {
+            ROOT.setLevel(Level.WARNING);
+        }
+        return () -> ROOT.setLevel(before);
+    }
+
     /** Gives every line to one more handler until that is closed. */
     public static AutoCloseable also(Handler handler) {
         ROOT.addHandler(handler);

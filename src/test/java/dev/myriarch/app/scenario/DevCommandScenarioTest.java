@@ -61,6 +61,20 @@ class DevCommandScenarioTest {
     }
 
     @Test
+    void aQuietStartLogsNothingBeforeTheUrlAndLogsAgainAfterwards() {
+        List<String> options = List.of("--quiet-start", "--ephemeral", "--listen", "127.0.0.1:0");
+        try (ProcessUnderTest server = DevServer.launch(options)) {
+            server.awaitLine("ready in ", SOON);
+            assertThat(server.output().getFirst()).startsWith("url: ");
+            assertThat(server.errors()).noneMatch(line -> line.contains("applied migration"));
+
+            assertThat(server.terminate(SOON)).isZero();
+            server.awaitEnd(SOON);
+            assertThat(server.errors().getLast()).endsWith("INFO app: stopped");
+        }
+    }
+
+    @Test
     void theDatabaseEndsWithTheServerEvenAfterKillAndTheNextStartWorks() throws IOException {
         Path state = folder.resolve("state");
         Path repository = QuickstartCopy.in(folder.resolve("repository")).folder();
