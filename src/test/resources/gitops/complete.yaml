@@ -55,7 +55,7 @@ spec:
       allowDowngrade: true
       requireReason: true
       rolloutPolicy: complete
-  rollout: {configPolicy: complete, versionPolicy: complete}
+  rollout: {configPolicy: complete, versionPolicy: complete, senders: [listed]}
   selfTelemetry:
     enabled: true
     interval: 1m

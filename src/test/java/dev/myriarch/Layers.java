@@ -27,7 +27,9 @@ final class Layers {
                     parts("auth", "oidc token . pg api"),
                     parts("blueprint", ". collector render"),
                     parts("gitops", "model schema parse validate sync io git pg api"),
-                    parts("rollout", "flow . policy decision engine plan controller io pg api"),
+                    parts(
+                            "rollout",
+                            "senders flow . policy decision engine plan controller io pg api"),
                     parts("opamp", "throttle wire decision spi session ."),
                     parts("app", "alias serverconfig observe settings module server cli dev ."),
                     parts(

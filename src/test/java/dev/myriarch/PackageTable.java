@@ -189,6 +189,7 @@ final class PackageTable {
                         "cluster: what the planner has handled is a shared value",
                         "dataflow, dataflow.pg: a target's baseline is stored when it starts",
                         "gitops.model: the commit that caused a rollout",
+                        "redaction: reads the endpoints of stored configurations",
                         "version: a chosen version is marked as planned",
                         "version.pg: in the transaction that plans it",
                         "db: its SQL"),

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.fleet.agent.api.VisibleAgents;
 import dev.myriarch.fleet.dataflow.DroppingChange;
 import dev.myriarch.fleet.dataflow.api.FlowHandlers;
+import dev.myriarch.fleet.dataflow.otlp.DiscardedReports;
 import dev.myriarch.fleet.dataflow.otlp.ReportIntake;
 import dev.myriarch.fleet.dataflow.otlp.ReportQueue;
 import dev.myriarch.fleet.dataflow.otlp.SelfTelemetryEndpoint;
@@ -15,6 +16,7 @@ import dev.myriarch.fleet.dataflow.pg.ReporterDirectoryPg;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
+import dev.myriarch.platform.cluster.AdmissionDelays;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
@@ -28,12 +30,14 @@ import java.util.function.Function;
 /** Stores what collectors report about their data flow, and shows it. */
 public final class DataFlowCapability implements Capability {
     private static final Duration WRITE_INTERVAL = Duration.ofMillis(500);
+    private static final Duration DISCARD_INTERVAL = Duration.ofSeconds(2);
     private static final Duration SUM_INTERVAL = Duration.ofSeconds(10);
 
     private final Core core;
     private final FlowHandlers handlers;
     private final FleetSummaryPg summary;
-    private final ReportQueue queue = new ReportQueue();
+    private final ReportQueue queue;
+    private final DiscardedReports discarded;
     private final ReportWriterPg writer;
     private final SelfTelemetryEndpoint endpoint;
 
@@ -42,6 +46,8 @@ public final class DataFlowCapability implements Capability {
             Function<HttpExchange, AgentAuthentication> authenticator,
             SecretRedactor redactor) {
         this.core = core;
+        discarded = new DiscardedReports(core.clock());
+        queue = new ReportQueue(discarded);
         handlers =
                 new FlowHandlers(
                         new FlowStorePg(core.database()),
@@ -58,6 +64,7 @@ public final class DataFlowCapability implements Capability {
                                 queue,
                                 redactor,
                                 core.clock()),
+                        discarded,
                         core.metrics(),
                         core.clock());
         core.metrics()
@@ -108,6 +115,12 @@ public final class DataFlowCapability implements Capability {
                         "data-flow-reports",
                         WRITE_INTERVAL,
                         () -> queue.drain(batch -> changed(writer.write(batch)))));
+        AdmissionDelays delays = core.admissionDelays();
+        jobs.start(
+                Job.everywhere(
+                        "data-flow-discards",
+                        DISCARD_INTERVAL,
+                        () -> delays.record(discarded.last())));
         jobs.start(
                 Job.onLeader("data-flow-sums", SUM_INTERVAL, this::sumFleets)
                         .restingUpTo(Duration.ofMinutes(1)));

@@ -6,8 +6,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * When any replica last delayed an agent's connection or report. It is not known whose, so every
- * agent that is offline or late may be one of those that wait. Thread-safe.
+ * When any replica last delayed an agent's connection or report, or discarded its self-telemetry.
+ * It is not known whose, so every agent that is offline or late may be one of those that wait.
+ * Thread-safe.
  */
 public final class AdmissionDelays {
     private static final String KEY = "opamp/admission-delayed-at";

@@ -171,6 +171,15 @@ public enum IssueCode {
               rollout: {configPolicy: carefull}
             """,
             "Correct the name, or add the RolloutPolicy. The policy named default always exists."),
+    FLEET_NOT_FOUND(
+            Weight.ERROR,
+            "A fleet lists a sender that is not another fleet of this repository.",
+            """
+            kind: Fleet
+            spec:
+              rollout: {senders: [web-server]}   # the fleet is named web-servers
+            """,
+            "Correct the name, or remove it in the change that removes the fleet."),
     EXECUTOR_NOT_FOUND(
             Weight.ERROR,
             "A fleet's executor reference is missing or points to an executor that does not exist.",

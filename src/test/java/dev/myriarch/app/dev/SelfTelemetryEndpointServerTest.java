@@ -11,6 +11,8 @@ import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.proto.AgentDescription;
 import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.platform.cluster.AdmissionDelays;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.TestCertificate;
@@ -27,6 +29,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -230,6 +234,22 @@ final class SelfTelemetryEndpointServerTest {
                                     assertThat(response.statusCode()).isEqualTo(200);
                                     return response.body().contains("reports too often");
                                 }));
+    }
+
+    @Test
+    void reportThatCannotBeStoredCountsAsADelayForEveryReplica() {
+        String agent = agent("unstored", credential);
+        Instant before = Instant.now();
+        InstantSource clock = InstantSource.system();
+        AdmissionDelays delays =
+                new AdmissionDelays(new KeyValueStorePg(DATABASE.database(), clock), clock);
+        DATABASE.database()
+                .update(
+                        "ALTER TABLE agent_flows ADD CONSTRAINT unstored CHECK (agent_id <> '%s')"
+                                .formatted(agent),
+                        Jdbc.Binder.NONE);
+        assertThat(status(report(agent, "unstored"))).isEqualTo(200);
+        Await.until("the loss is recorded", LIMIT, () -> delays.last().isAfter(before));
     }
 
     /** There are more senders than database connections, and no report can be stored. */

@@ -38,7 +38,7 @@ public final class WrongObjects {
                 fleet("update: {executor: webhook, executorRef: none}\n"),
                 fleet("update: {executor: webhook, executorRef: awx}\n")
                         .object("Executor", "awx", awx("tokenEnv: T")),
-                fleet("rollout: {configPolicy: none, versionPolicy: none}\n"),
+                fleet("rollout: {configPolicy: none, versionPolicy: none, senders: [none]}\n"),
                 selection("enabled: true"),
                 selection("enabled: true, versionRange: \"=>>\""),
                 selection("enabled: true, versions: [1]"),

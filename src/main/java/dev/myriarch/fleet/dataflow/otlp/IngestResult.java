@@ -26,6 +26,10 @@ record IngestResult(String label, int status, String message) {
                     403,
                     "service.instance.id and host.name match no agent that is bound to this credential; use the token with which the agent connects");
 
+    boolean isDiscardedByServer() {
+        return equals(OVERLOADED) || equals(UNAVAILABLE);
+    }
+
     static IngestResult invalid(int status, String message) {
         return new IngestResult("invalid", status, message);
     }

@@ -63,7 +63,10 @@ public final class ReportIntake {
         logsPerAgent = new RateLimiter(new RateLimiter.Rate(0.5, AGENT_BURST), MAX_AGENTS, clock);
     }
 
-    /** The first failure among the request's resources; the others are accepted all the same. */
+    /**
+     * A discard by the server, or else the first failure among the request's resources; the others
+     * are accepted all the same.
+     */
     IngestResult accept(String credential, byte[] body, boolean isGzip, boolean isLogs)
             throws InterruptedException {
         Instant now = clock.instant();
@@ -84,7 +87,10 @@ public final class ReportIntake {
                         case ReporterResolver.Resolution.Unbound _ -> IngestResult.UNBOUND;
                         case ReporterResolver.Resolution.Unavailable _ -> IngestResult.UNAVAILABLE;
                     };
-            result = result.equals(IngestResult.ACCEPTED) ? each : result;
+            result =
+                    result.equals(IngestResult.ACCEPTED) || each.isDiscardedByServer()
+                            ? each
+                            : result;
         }
         return result;
     }

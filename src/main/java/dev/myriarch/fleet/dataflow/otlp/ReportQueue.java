@@ -25,6 +25,11 @@ public final class ReportQueue {
     private final Queue<AgentReport> reports = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicInteger size = new AtomicInteger();
+    private final DiscardedReports discarded;
+
+    public ReportQueue(DiscardedReports discarded) {
+        this.discarded = discarded;
+    }
 
     /** False when there is no room. */
     boolean offer(AgentReport report) {
@@ -56,7 +61,12 @@ public final class ReportQueue {
                 bytes.addAndGet(-weight(report));
                 batch.add(report);
             }
-            writer.accept(batch);
+            try {
+                writer.accept(batch);
+            } catch (RuntimeException e) {
+                discarded.add();
+                throw e;
+            }
         }
     }
 

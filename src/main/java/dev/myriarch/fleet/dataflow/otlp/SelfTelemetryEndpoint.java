@@ -32,6 +32,7 @@ public final class SelfTelemetryEndpoint implements HttpHandler {
 
     private final Function<HttpExchange, AgentAuthentication> authenticator;
     private final ReportIntake intake;
+    private final DiscardedReports discarded;
     private final RequestRates metricsRates;
     private final RequestRates logsRates;
     private final Counter requests;
@@ -42,10 +43,12 @@ public final class SelfTelemetryEndpoint implements HttpHandler {
     public SelfTelemetryEndpoint(
             Function<HttpExchange, AgentAuthentication> authenticator,
             ReportIntake intake,
+            DiscardedReports discarded,
             MetricRegistry metrics,
             InstantSource clock) {
         this.authenticator = authenticator;
         this.intake = intake;
+        this.discarded = discarded;
         metricsRates = new RequestRates(clock);
         logsRates = new RequestRates(clock);
         requests =
@@ -66,6 +69,9 @@ public final class SelfTelemetryEndpoint implements HttpHandler {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 result = IngestResult.OVERLOADED;
+            }
+            if (result.isDiscardedByServer()) {
+                discarded.add();
             }
             requests.increment(isLogs ? "logs" : "metrics", result.label());
             respond(exchange, result, isLogs);

@@ -82,6 +82,7 @@ public record Fleet(
      * @param selection frame for choosing the target version in the UI
      * @param configPolicy name of a RolloutPolicy
      * @param versionPolicy name of a RolloutPolicy
+     * @param senders names of fleets that export to this one
      */
     public record Updates(
             UpdateExecutor executor,
@@ -89,7 +90,12 @@ public record Fleet(
             Value.Mapping parameters,
             Selection selection,
             String configPolicy,
-            String versionPolicy) {}
+            String versionPolicy,
+            List<String> senders) {
+        public Updates {
+            senders = List.copyOf(senders);
+        }
+    }
 
     /** How the versions on hosts are changed. */
     public enum UpdateExecutor {

@@ -51,7 +51,8 @@ final class FleetDecoder {
                         update.mapping("params"),
                         selection,
                         rollout.text("configPolicy", RolloutPolicy.DEFAULT_NAME),
-                        rollout.text("versionPolicy", RolloutPolicy.DEFAULT_NAME)),
+                        rollout.text("versionPolicy", RolloutPolicy.DEFAULT_NAME),
+                        rollout.texts("senders")),
                 spec.object("bridge").flag("manage", false),
                 SelfTelemetryDecoder.decode(spec.object("selfTelemetry"), issues),
                 offlineRetention(spec, issues));

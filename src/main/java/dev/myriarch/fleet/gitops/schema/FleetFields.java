@@ -139,8 +139,13 @@ final class FleetFields {
                                             .raises(IssueCode.POLICY_NOT_FOUND),
                                     policy("versionPolicy", "Policy for versions.")
                                             .or(RolloutPolicy.DEFAULT_NAME)
-                                            .raises(IssueCode.POLICY_NOT_FOUND)),
-                            "Names of rollout policies."),
+                                            .raises(IssueCode.POLICY_NOT_FOUND),
+                                    optional(
+                                                    "senders",
+                                                    list(NAME),
+                                                    "Fleets that export to this one through a load balancer or a DNS alias. A rollout of this fleet pauses when their exporters begin to drop data.")
+                                            .raises(IssueCode.FLEET_NOT_FOUND)),
+                            "Rollout policies, and the fleets that a rollout can affect."),
                     optional(
                                     "selfTelemetry",
                                     SELF_TELEMETRY,

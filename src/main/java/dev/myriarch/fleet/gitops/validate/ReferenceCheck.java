@@ -3,6 +3,7 @@ package dev.myriarch.fleet.gitops.validate;
 import dev.myriarch.fleet.blueprint.BlueprintLibrary;
 import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.TemplateCheck;
 import dev.myriarch.fleet.blueprint.render.ParameterCheck;
 import dev.myriarch.fleet.gitops.model.Executor;
@@ -15,6 +16,7 @@ import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.lib.base.Nearest;
 import dev.myriarch.platform.domain.IssueCode;
+import java.util.List;
 import java.util.Optional;
 
 /** Checks what objects say of each other, and parameters as far as that needs no agent. */
@@ -82,6 +84,7 @@ final class ReferenceCheck {
         updates.selection()
                 .rolloutPolicy()
                 .ifPresent(name -> checkPolicy(fleet, "spec.update.selection.rolloutPolicy", name));
+        checkSenders(fleet);
         checkExecutor(fleet);
         checkVersion(fleet);
     }
@@ -95,6 +98,24 @@ final class ReferenceCheck {
                     fleet.meta().at(path),
                     "no rollout policy named \"%s\"%s"
                             .formatted(name, Nearest.hint(name, snapshot.policyNames())));
+        }
+    }
+
+    private void checkSenders(Fleet fleet) {
+        List<String> senders = fleet.updates().senders();
+        for (int index = 0; index < senders.size(); index++) {
+            String name = senders.get(index);
+            Origin origin = fleet.meta().at("spec.rollout.senders[" + index + "]");
+            if (name.equals(fleet.meta().name())) {
+                issues.error(IssueCode.FLEET_NOT_FOUND, origin, "a fleet cannot be its own sender");
+            } else if (snapshot.fleet(name).isEmpty() && !doubts.mayExist(ObjectKind.FLEET, name)) {
+                List<String> names =
+                        snapshot.fleets().stream().map(each -> each.meta().name()).toList();
+                issues.error(
+                        IssueCode.FLEET_NOT_FOUND,
+                        origin,
+                        "no fleet named \"%s\"%s".formatted(name, Nearest.hint(name, names)));
+            }
         }
     }
 

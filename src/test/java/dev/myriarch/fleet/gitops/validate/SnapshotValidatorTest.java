@@ -17,6 +17,14 @@ final class SnapshotValidatorTest {
             TestRepository.empty().blueprint("b", TestRepository.MINIMAL_CONFIG);
 
     @Test
+    void sendersMustBeOtherFleets() {
+        assertThat(fleet("blueprint: b\nrollout: {senders: [none, f]}\n"))
+                .containsExactly(
+                        "fleet_not_found spec.rollout.senders[0]",
+                        "fleet_not_found spec.rollout.senders[1]");
+    }
+
+    @Test
     void referencesMustLeadSomewhere() {
         assertThat(fleet("blueprint: none\n"))
                 .containsExactly("blueprint_not_found spec.blueprint");
