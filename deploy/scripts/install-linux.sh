@@ -15,7 +15,7 @@ umask 022
 export LC_ALL=C
 
 # Without a server or --collector-version this version is installed.
-DEFAULT_COLLECTOR_VERSION=0.161.0
+DEFAULT_COLLECTOR_VERSION=0.164.0
 RELEASES=https://github.com/open-telemetry/opentelemetry-collector-releases/releases
 
 scripts=$(cd "$(dirname "$0")" && pwd)

@@ -51,7 +51,7 @@ Set-StrictMode -Version 2.0
 $ErrorActionPreference = 'Stop'
 $ProgressPreference = 'SilentlyContinue'
 
-$DefaultCollectorVersion = '0.161.0'
+$DefaultCollectorVersion = '0.164.0'
 $Releases = 'https://github.com/open-telemetry/opentelemetry-collector-releases/releases'
 $Issuer = 'https://token.actions.githubusercontent.com'
 # SHA-256 of the nop configuration that older installers write to fallback.yaml.

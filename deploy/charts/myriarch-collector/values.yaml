@@ -24,12 +24,12 @@ attributes:
 # Use the same version for both.
 collector:
   repository: ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-contrib
-  tag: 0.161.0
+  tag: 0.164.0
   digest: ""
   binary: otelcol-contrib
 supervisor:
   repository: ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-opampsupervisor
-  tag: 0.161.0
+  tag: 0.164.0
   digest: ""
 imagePullSecrets: []
 

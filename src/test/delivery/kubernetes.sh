@@ -16,8 +16,8 @@ prepare_kubernetes() {
     images tag {localhost,registry.example.com}/"$name:$version"
   done
   # The programs of scripts/tools/peers, under the chart's default tags.
-  supervisor_image "$upstream-opampsupervisor:0.161.0" | images import -
-  collector_image "$upstream-contrib:0.161.0" | images import -
+  supervisor_image "$upstream-opampsupervisor:0.164.0" | images import -
+  collector_image "$upstream-contrib:0.164.0" | images import -
   [ -z "${MYRIARCH_TEST_CRDS:-}" ] || kubectl create -f "$MYRIARCH_TEST_CRDS"
   define_kind HTTPRoute gateway.networking.k8s.io
   define_kind ServiceMonitor monitoring.coreos.com

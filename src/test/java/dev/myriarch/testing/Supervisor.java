@@ -1,5 +1,6 @@
 package dev.myriarch.testing;
 
+import dev.myriarch.lib.base.names.DefaultCollector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -54,7 +55,7 @@ public final class Supervisor implements AutoCloseable {
 
     /** A supervisor and a collector that scripts/tools/peers builds. */
     public record Versions(String supervisor, String collector) {
-        public static final Versions CURRENT = new Versions("0.164.1", "0.164.0");
+        public static final Versions CURRENT = new Versions("0.164.1", DefaultCollector.VERSION);
         public static final Versions OLDEST = new Versions("0.149.0", "0.149.0");
 
         public String supervisorFile() {

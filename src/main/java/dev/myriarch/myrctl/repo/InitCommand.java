@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.repo;
 
-import dev.myriarch.fleet.blueprint.collector.DescribedReleases;
+import dev.myriarch.lib.base.names.DefaultCollector;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
@@ -41,7 +41,7 @@ public final class InitCommand implements Callable<Integer> {
                     "gitops/policies/checked.yaml",
                     "gitops/samples/agents/linux.yaml");
 
-    /** In the sample agent: a described release that is new enough for --collector auto. */
+    /** The placeholder in the sample agent. */
     private static final String VERSION = "COLLECTOR_VERSION";
 
     private final CliContext cli;
@@ -126,7 +126,7 @@ public final class InitCommand implements Callable<Integer> {
                 throw new IllegalStateException("the resource %s is missing".formatted(name));
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace(VERSION, DescribedReleases.newest())
+                    .replace(VERSION, DefaultCollector.VERSION)
                     .getBytes(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw CommandException.trouble(

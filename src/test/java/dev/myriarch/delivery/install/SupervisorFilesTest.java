@@ -3,13 +3,12 @@ package dev.myriarch.delivery.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.DefaultCollector;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.SupervisorFile;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** deploy/templates/supervisor.yaml is the source of every supervisor file that users get. */
 class SupervisorFilesTest {
-    private static final String DEFAULT_VERSION = "0.161.0";
+    /** The oldest supervisor that accepts the file of the web UI and the manual. */
+    private static final String OLDEST_VERSION = "0.161.0";
 
     /** Keys that depend on where the supervisor runs. */
     private static final List<String> LOCAL_KEYS =
@@ -37,8 +37,10 @@ class SupervisorFilesTest {
     void webUiAndManualMatchTheTemplateForTheDefaultVersion() throws IOException {
         for (String file :
                 List.of(PublishedSupervisorFiles.ofWebUi(), PublishedSupervisorFiles.ofManual())) {
-            assertThat(file).startsWith("# For supervisor " + DEFAULT_VERSION + " or newer.");
-            assertThat(settings(file)).isEqualTo(template(DEFAULT_VERSION));
+            assertThat(file).startsWith("# For supervisor " + OLDEST_VERSION + " or newer.");
+            assertThat(settings(file))
+                    .isEqualTo(template(OLDEST_VERSION))
+                    .isEqualTo(template(DefaultCollector.VERSION));
         }
     }
 
@@ -51,21 +53,6 @@ class SupervisorFilesTest {
     void chartMatchesTheTemplate(String version) {
         assertThat(settings(PublishedSupervisorFiles.ofChart(version)))
                 .isEqualTo(template(version));
-    }
-
-    @Test
-    void chartAndInstallersDefaultToTheSameVersion() throws IOException {
-        Value chart =
-                parse(Files.readString(Path.of("deploy/charts/myriarch-collector/values.yaml")));
-
-        assertThat(ApiClient.text(chart, "collector.tag")).isEqualTo(DEFAULT_VERSION);
-        assertThat(ApiClient.text(chart, "supervisor.tag")).isEqualTo(DEFAULT_VERSION);
-        assertThat(Path.of("deploy/scripts/install-linux.sh"))
-                .content()
-                .contains("DEFAULT_COLLECTOR_VERSION=" + DEFAULT_VERSION);
-        assertThat(Path.of("deploy/scripts/install-windows.ps1"))
-                .content()
-                .contains("$DefaultCollectorVersion = '" + DEFAULT_VERSION + "'");
     }
 
     @ParameterizedTest

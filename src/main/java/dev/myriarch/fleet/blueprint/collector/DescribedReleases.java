@@ -1,7 +1,6 @@
 package dev.myriarch.fleet.blueprint.collector;
 
 import dev.myriarch.lib.base.Value;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,14 +20,6 @@ public final class DescribedReleases {
                 .findFirst()
                 .orElse(releases.getLast())
                 .version()
-                .toString();
-    }
-
-    public static String newest() {
-        return ComponentFields.bundled().releases().stream()
-                .map(ReleaseFields::version)
-                .max(Comparator.naturalOrder())
-                .orElseThrow()
                 .toString();
     }
 
