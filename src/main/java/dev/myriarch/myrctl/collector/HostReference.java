@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.collector;
 
-import dev.myriarch.lib.base.ReferenceSyntax;
+import dev.myriarch.lib.base.names.ReferenceSyntax;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package dev.myriarch.fleet.agent.drift;
 
-import dev.myriarch.lib.base.ReferenceSyntax;
+import dev.myriarch.lib.base.names.ReferenceSyntax;
 import java.util.ArrayList;
 import java.util.List;
 

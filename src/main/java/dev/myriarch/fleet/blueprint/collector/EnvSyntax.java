@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.blueprint.collector;
 
 import dev.myriarch.fleet.blueprint.Quote;
-import dev.myriarch.lib.base.ReferenceSyntax;
+import dev.myriarch.lib.base.names.ReferenceSyntax;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.myriarch.fleet.blueprint.collector;
 
-import dev.myriarch.lib.base.ReferenceSyntax;
+import dev.myriarch.lib.base.names.ReferenceSyntax;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.SortedSet;

@@ -1,4 +1,4 @@
-package dev.myriarch.lib.base;
+package dev.myriarch.lib.base.names;
 
 /**
  * Finds the references that a collector resolves in a text, such as <code>
