@@ -2133,13 +2133,35 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
         default: {$ref: "#/components/responses/Problem"}
+  /rollouts/{id}/actions/accept-finding:
+    post:
+      operationId: acceptRolloutFinding
+      x-permission: rollouts:operate
+      x-fleet-scoped: true
+      tags: [rollouts]
+      summary: Accept one finding of the analysis as intended; the rollout continues when no finding is open
+      parameters:
+        - {$ref: "#/components/parameters/rolloutId"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/FindingAcceptance"}
+      responses:
+        "200":
+          description: The updated rollout
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Rollout"}
+        default: {$ref: "#/components/responses/Problem"}
   /rollouts/{id}/actions/accept-volume-drop:
     post:
       operationId: acceptRolloutVolumeDrop
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Accept the lower data volume for all waves of this rollout, and continue
+      summary: Accept every open finding about a lower data volume; the rollout continues when no finding is open
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -5486,6 +5508,7 @@ components:
         waiting:
           description: Only waits that need a person; get the rollout for the rest
           $ref: "#/components/schemas/Waiting"
+        regression: {type: string, description: "The first finding after the rollout completed; absent if there is none"}
     Rollout:
       type: object
       required:
@@ -5550,6 +5573,112 @@ components:
         actions:
           type: array
           items: {$ref: "#/components/schemas/RolloutAction"}
+        analysis: {$ref: "#/components/schemas/RolloutAnalysis"}
+        stillChanged: {$ref: "#/components/schemas/ChangedHosts"}
+    ChangedHosts:
+      type: object
+      description: >-
+        The agents that report the rollout's configuration or version now, or are still offered it.
+        Present while the rollout is paused, failed or aborted.
+      required: [agents, hosts, failedAgents]
+      properties:
+        agents: {type: integer}
+        hosts:
+          type: array
+          description: Up to 10 of their host names, failed agents first
+          items: {type: string}
+        failedAgents: {type: integer, description: How many of them have failed}
+    RolloutAnalysis:
+      type: object
+      description: >-
+        The verdict of all checks on the rollout. Absent if it has neither a data flow check nor
+        checks in its waves.
+      required: [result, text, checks, findings, unproven]
+      properties:
+        result:
+          type: string
+          description: failed while a finding is open; inconclusive if nothing failed and evidence is missing
+          enum: [pending, passed, failed, inconclusive]
+        text: {type: string, description: The verdict in one sentence}
+        checks:
+          type: array
+          items: {$ref: "#/components/schemas/AnalysisCheck"}
+        findings:
+          type: array
+          description: Open findings before accepted ones, the most severe first
+          items: {$ref: "#/components/schemas/AnalysisFinding"}
+        unproven:
+          type: array
+          description: The parts of the change that no agent has shown to work, one phrase each
+          items: {type: string}
+        watchedUntil:
+          type: string
+          format: date-time
+          description: Until when a regression of the completed rollout is reported
+    AnalysisCheck:
+      type: object
+      required: [name, kind, result]
+      properties:
+        name: {type: string}
+        kind: {type: string, enum: [data_flow, pipeline, prometheus]}
+        wave: {type: integer, description: "Index of its wave; absent for data_flow, which covers all waves"}
+        result: {type: string, enum: [pending, passed, failed, inconclusive]}
+    AnalysisFinding:
+      type: object
+      description: One thing that is wrong with a change, or that an operator has to confirm
+      required: [id, code, severity, text, wave, since, agents, hosts, series]
+      properties:
+        id: {type: string, description: "Identifies the finding in all waves, such as volume_fell:receiver:file_log/app:logs"}
+        code:
+          type: string
+          enum:
+            [exports_fail, items_rejected, queue_stalled, queue_growing, data_refused, source_broken,
+             crash_loop, reports_stopped, senders_failing, vanished, volume_fell, output_fell, volume_rose,
+             output_rose, memory_rose, cpu_rose, new_warning, unproven, check_failed]
+        severity:
+          type: string
+          description: >-
+            fail: the agents count as failed. pause: the rollout waits until an operator accepts the
+            finding or its cause goes away. regression: found after the rollout completed
+          enum: [fail, pause, regression]
+        text: {type: string, description: "What was measured on the first of the hosts, in one sentence"}
+        wave: {type: integer, description: Index of the first wave with the finding}
+        componentKind: {type: string, enum: [receiver, processor, exporter, connector, extension]}
+        component: {type: string, description: "Such as otlp_http/gateway"}
+        signal: {type: string, description: "logs, metrics, traces or profiles"}
+        since: {type: string, format: date-time, description: When the reports first showed it}
+        agents: {type: integer, description: "Agents with the finding; for senders_failing, the senders"}
+        hosts:
+          type: array
+          description: Up to 5 of their host names
+          items: {type: string}
+        unit:
+          type: string
+          description: "Of before, after and series; absent for a finding without figures"
+          enum: [items_per_second, percent, queue_size, bytes, cores]
+        before: {type: number, description: On the first of the hosts before the change}
+        after: {type: number, description: On that host with the change}
+        changedAt: {type: string, format: date-time, description: When that host got the change}
+        series:
+          type: array
+          description: That host against unchanged agents, oldest first; at most 40 points
+          items: {$ref: "#/components/schemas/AnalysisPoint"}
+        acceptedBy: {type: string, description: Principal reference; present once an operator has accepted it}
+        acceptedByName: {type: string, description: Name of a person or token that still exists}
+        acceptedAt: {type: string, format: date-time}
+    AnalysisPoint:
+      type: object
+      required: [at, changed]
+      properties:
+        at: {type: string, format: date-time, description: The end of the period}
+        changed: {type: number, description: The value on the changed host}
+        control: {type: number, description: The mean on unchanged agents; absent if none reported}
+    FindingAcceptance:
+      type: object
+      required: [finding]
+      properties:
+        finding: {type: string, maxLength: 1000, description: The id of an open finding with the severity pause}
+        reason: {type: string, maxLength: 1000, description: For the timeline and the audit log}
     NewReference:
       type: object
       description: An environment variable or file that a configuration reads on its host and did not read before
@@ -5787,7 +5916,7 @@ components:
         action:
           type: string
           description: Last segment of the operation's path
-          enum: [pause, resume, abort, approve, rollback, retry-failed, override-freeze, accept-volume-drop]
+          enum: [pause, resume, abort, approve, rollback, retry-failed, override-freeze, accept-volume-drop, accept-finding]
         allowed: {type: boolean, description: "Whether the state permits it; ignores the caller's role"}
         reason: {type: string, description: Why it is not allowed}
         needsReason: {type: boolean, description: Whether a reason is required}

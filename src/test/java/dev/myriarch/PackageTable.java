@@ -179,6 +179,7 @@ final class PackageTable {
                         "blueprint: a policy says where it begins",
                         "blueprint.render: a fleet's self-telemetry has the interval of the data flow check",
                         "dataflow: each wave is checked against it",
+                        "blueprint.collector: a renamed component continues the series of its old name",
                         "gitops.model, gitops.sync: policies",
                         "version: the versions that fleets are to have"),
                 adapter(
@@ -202,6 +203,7 @@ final class PackageTable {
                         "rollout.api",
                         "rollout",
                         "evidence: signs what a rollout did",
+                        "dataflow: findings name components and signals",
                         "gitops.model, gitops.sync: the waves of a policy",
                         "gitops.api: commits as a caller may see them",
                         "audit: an approval that the fleet scope denies is recorded",

@@ -4,7 +4,6 @@ import dev.myriarch.app.observe.CountedDecisions;
 import dev.myriarch.app.observe.RolloutGauges;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.delivery.executor.CheckCalls;
-import dev.myriarch.delivery.executor.DataFlowCalls;
 import dev.myriarch.delivery.executor.ExecutorCalls;
 import dev.myriarch.delivery.executor.ExecutorSecrets;
 import dev.myriarch.delivery.executor.ExternalEffectDispatcher;
@@ -21,22 +20,24 @@ import dev.myriarch.delivery.rollout.api.PolicyHandlers;
 import dev.myriarch.delivery.rollout.api.RolloutChanges;
 import dev.myriarch.delivery.rollout.api.RolloutHandlers;
 import dev.myriarch.delivery.rollout.api.WindowHandlers;
-import dev.myriarch.delivery.rollout.controller.DataFlowRounds;
+import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
+import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.controller.RolloutScheduler;
 import dev.myriarch.delivery.rollout.decision.Effect;
-import dev.myriarch.delivery.rollout.decision.EngineEvent.CheckAnswered;
-import dev.myriarch.delivery.rollout.decision.EngineEvent.DataFlowJudged;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.ExecutorAnswered;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.ExecutorFailure;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
 import dev.myriarch.delivery.rollout.pg.CheckFactsPg;
 import dev.myriarch.delivery.rollout.pg.CommitAuthorsPg;
 import dev.myriarch.delivery.rollout.pg.DecisionStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
-import dev.myriarch.delivery.rollout.pg.RolloutFlowsPg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
+import dev.myriarch.delivery.rollout.pg.SenderFailuresPg;
+import dev.myriarch.delivery.rollout.senders.SenderFailures;
 import dev.myriarch.distribution.artifact.PackageOffers;
 import dev.myriarch.distribution.artifact.Preparation;
 import dev.myriarch.distribution.artifact.Relays;
@@ -62,6 +63,7 @@ import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.FleetPinDto;
 import dev.myriarch.platform.gen.Operation;
@@ -78,6 +80,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Brings changes to the agents wave by wave. The leader plans and decides: soon after an event, but
@@ -89,6 +92,7 @@ public final class RolloutCapability implements Capability {
     private static final Duration LONGEST_REST = Duration.ofSeconds(15);
     private static final Duration TARGETS = Duration.ofSeconds(10);
     private static final Duration EXECUTOR_JOBS = Duration.ofSeconds(10);
+    private static final Duration WATCHES = Duration.ofSeconds(5);
     private static final Duration GAUGES = Duration.ofSeconds(30);
 
     private final ServerSettings.Rollouts settings;
@@ -105,6 +109,8 @@ public final class RolloutCapability implements Capability {
     private final RevertWiring reverts;
     private final BaselineKeeper baselines;
     private final ExecutorCalls calls;
+    private final CheckCalls checks;
+    private final AnalysisRounds rounds;
     private final RolloutRunner runner;
     private final RolloutScheduler scheduler;
     private final RolloutGauges gauges;
@@ -144,7 +150,18 @@ public final class RolloutCapability implements Capability {
                                 new Requester(),
                                 this::tell,
                                 core.clock()));
-        CheckCalls checks =
+        Function<ConfigHash, Optional<byte[]>> rendered =
+                core.stores().repository().rendered()::find;
+        SenderFailures senders =
+                new SenderFailuresPg(core.database(), core.repository().snapshot()::current);
+        this.rounds =
+                new AnalysisRounds(
+                        rollouts,
+                        rollout ->
+                                new AnalysisSourcePg(core.database(), rollout, rendered, senders),
+                        admissionDelays::last,
+                        core.clock());
+        this.checks =
                 lifecycle.add(
                         "questions of checks",
                         new CheckCalls(
@@ -154,7 +171,8 @@ public final class RolloutCapability implements Capability {
                                         settings.executors().limits()),
                                 new CheckFactsPg(core.database()),
                                 rollouts,
-                                core.stores().repository().rendered()::find,
+                                rendered,
+                                rounds,
                                 this::answered,
                                 core.clock()));
         this.baselines = new BaselineKeeper(core.repository().baselines());
@@ -181,13 +199,14 @@ public final class RolloutCapability implements Capability {
                                 new KnownRejections(
                                                 core.stores().inventory().agents(),
                                                 core.stores().repository().rendered())
-                                        ::of),
+                                        ::of,
+                                new Canaries(new FlowStorePg(core.database()), rendered)),
                         core.bus(),
                         core.clock(),
                         () -> around(true),
                         settings.timezone(),
                         () -> UuidV7.create(core.clock().instant()),
-                        new ExternalEffectDispatcher(calls, checks, dataFlowCalls(rollouts)));
+                        new ExternalEffectDispatcher(calls, checks));
         CommitLookup lookup =
                 new CommitLookup(new RolloutCommitsPg(core.database()), gitops::commits);
         this.handlers =
@@ -231,23 +250,8 @@ public final class RolloutCapability implements Capability {
     }
 
     /** The runner is made after those who ask. */
-    private void answered(RolloutId rollout, CheckAnswered event) {
+    private void answered(RolloutId rollout, EngineEvent.CheckEvent event) {
         runner.answered(rollout, event);
-    }
-
-    private void answered(RolloutId rollout, DataFlowJudged event) {
-        runner.answered(rollout, event);
-    }
-
-    private DataFlowCalls dataFlowCalls(RolloutStorePg rollouts) {
-        DataFlowRounds rounds =
-                new DataFlowRounds(
-                        rollouts,
-                        new RolloutFlowsPg(core.database()),
-                        new FlowStorePg(core.database()),
-                        core.stores().repository().rendered()::find,
-                        core.clock());
-        return lifecycle.add("data flow checks", new DataFlowCalls(rounds, this::answered));
     }
 
     private Optional<Instant> tick() {
@@ -419,6 +423,11 @@ public final class RolloutCapability implements Capability {
                 });
         lifecycle.add("rollout events", core.bus().subscribe("rollouts", this::onEvent));
         jobs.start(Job.onLeader("executor-jobs", EXECUTOR_JOBS, calls::pollJobs));
+        jobs.start(
+                Job.onLeader(
+                        "rollout-regressions",
+                        WATCHES,
+                        () -> rounds.watches().forEach(checks::ask)));
         jobs.start(Job.onLeader("rollout-gauges", GAUGES, gauges::refresh));
     }
 

@@ -6,7 +6,10 @@ import dev.myriarch.delivery.rollout.CheckState;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.CheckAnswered;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.fleet.gitops.model.CheckCondition;
@@ -26,8 +29,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs the checks of waves, each on its own thread, so that a slow server does not delay other
- * checks. Keeps no state: the next leader asks again. Thread-safe.
+ * Runs the checks of waves and the rounds of the data flow analysis, each on its own thread, so
+ * that a slow server does not delay other checks. Keeps no state: the next leader asks again.
+ * Thread-safe.
  */
 public final class CheckCalls implements AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.executor");
@@ -41,7 +45,8 @@ public final class CheckCalls implements AutoCloseable {
     private final PipelineErrors pipelines;
     private final CheckFacts facts;
     private final RolloutStore rollouts;
-    private final BiConsumer<RolloutId, CheckAnswered> answered;
+    private final AnalysisRounds rounds;
+    private final BiConsumer<RolloutId, EngineEvent.CheckEvent> answered;
     private final InstantSource clock;
     private final CallThreads<Effect.AskCheck> threads = new CallThreads<>();
     private final Semaphore placesOfPipelines = new Semaphore(MOST);
@@ -58,11 +63,13 @@ public final class CheckCalls implements AutoCloseable {
             CheckFacts facts,
             RolloutStore rollouts,
             Function<ConfigHash, Optional<byte[]>> rendered,
-            BiConsumer<RolloutId, CheckAnswered> answered,
+            AnalysisRounds rounds,
+            BiConsumer<RolloutId, EngineEvent.CheckEvent> answered,
             InstantSource clock) {
         this.prometheus = prometheus;
         this.pipelines = new PipelineErrors(facts, rollouts, rendered);
         this.facts = facts;
+        this.rounds = rounds;
         this.rollouts = rollouts;
         this.answered = answered;
         this.clock = clock;
@@ -73,7 +80,14 @@ public final class CheckCalls implements AutoCloseable {
         threads.runAlone(
                 question,
                 "run check " + question,
-                () -> answered.accept(question.rollout(), answerAnyway(question)));
+                () -> {
+                    if (question.check().equals(Analysis.NAME)) {
+                        rounds.run(question)
+                                .ifPresent(round -> answered.accept(question.rollout(), round));
+                    } else {
+                        answered.accept(question.rollout(), answerAnyway(question));
+                    }
+                });
     }
 
     /** Without any answer the wave would wait, and nobody who looks at it could tell for what. */

@@ -8,8 +8,7 @@ import dev.myriarch.delivery.rollout.decision.Effect;
  * Dispatches the external effects of rollouts: updates and notices to the executors, queries to the
  * checks of waves. Thread-safe.
  */
-public record ExternalEffectDispatcher(
-        ExecutorCalls executors, CheckCalls checks, DataFlowCalls flows)
+public record ExternalEffectDispatcher(ExecutorCalls executors, CheckCalls checks)
         implements EffectDispatcher {
     @Override
     public void tell(Effect.Notify notice) {
@@ -34,10 +33,5 @@ public record ExternalEffectDispatcher(
     @Override
     public void ask(Effect.AskCheck question) {
         checks.ask(question);
-    }
-
-    @Override
-    public void judge(Effect.JudgeDataFlow round) {
-        flows.judge(round);
     }
 }

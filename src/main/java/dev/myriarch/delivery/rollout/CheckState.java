@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.delivery.rollout.CheckSample.Outcome;
+import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.NoData;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
@@ -72,7 +73,7 @@ public record CheckState(
 
     /** Whether the wave may be over as far as this check goes. */
     public boolean isOver() {
-        return standing == Standing.PASSED || standing == Standing.OVERRIDDEN;
+        return result() == CheckResult.PASSED || result() == CheckResult.INCONCLUSIVE;
     }
 
     public boolean isOpen() {
@@ -181,5 +182,14 @@ public record CheckState(
             pause = pause.multipliedBy(2);
         }
         return pause.compareTo(longest) < 0 ? pause : longest;
+    }
+
+    public CheckResult result() {
+        return switch (standing) {
+            case CHECKING -> CheckResult.PENDING;
+            case PASSED -> CheckResult.PASSED;
+            case FAILED -> CheckResult.FAILED;
+            case OVERRIDDEN -> CheckResult.INCONCLUSIVE;
+        };
     }
 }

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.Value;
@@ -7,14 +9,23 @@ import dev.myriarch.lib.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** What the annotations of a rollout say about its data flow check. */
+/** What a rollout has stored about its data flow check. */
 public final class DataFlowNotes {
-    /** Annotation: the operator who accepted a volume drop, with the time and the reason. */
+    /**
+     * Annotation of release 6ad05f5a: the operator who accepted every volume drop of the rollout.
+     */
     public static final String ACCEPTED = "volumeDropAccepted";
+
+    /**
+     * Annotation: the change removes self-telemetry and alters a pipeline, so a wave needs
+     * approval.
+     */
+    public static final String UNCHECKED = "removesSelfTelemetry";
 
     /** Annotation: the fleet's report interval when the rollout was created. */
     private static final String INTERVAL = "selfTelemetryInterval";
@@ -31,29 +42,63 @@ public final class DataFlowNotes {
 
     /** Empty if the fleet had no self-telemetry, or an earlier release created the rollout. */
     public static Optional<Duration> interval(Rollout rollout) {
-        return rollout.annotations().entries().get(INTERVAL) instanceof Value.Text(String text)
+        return interval(rollout.annotations());
+    }
+
+    public static Optional<Duration> interval(Value.Mapping annotations) {
+        return annotations.at(INTERVAL) instanceof Value.Text(String text)
                 ? Optional.of(Duration.parse(text))
                 : Optional.empty();
     }
 
-    public static Optional<Rollout.Approval> acceptance(Rollout rollout) {
-        return JsonObject.ofStored(rollout.annotations(), "the annotations of a rollout")
-                .optionalObject(ACCEPTED)
-                .map(note -> new Rollout.Approval(note.text("by"), Instant.parse(note.text("at"))));
+    /**
+     * Why the wave awaits an approval that its policy does not ask for; empty text if it does not.
+     */
+    public static String whyUnchecked(Rollout rollout, int wave) {
+        return rollout.annotations().at(UNCHECKED).equals(Value.of(wave))
+                ? ": the change removes self-telemetry and alters a pipeline, so no check can tell whether data still flows"
+                : "";
     }
 
-    /** Describes the volume drop that waits for an operator. */
-    public static Optional<String> unacceptedDrop(Rollout rollout) {
-        return IntStream.range(0, rollout.waves().size())
-                .mapToObj(index -> drop(index, rollout.waves().get(index)))
-                .flatMap(Optional::stream)
-                .findFirst()
-                .filter(_ -> acceptance(rollout).isEmpty());
+    /** The findings that keep the rollout paused. */
+    public static List<CheckFinding> pausing(Rollout rollout) {
+        return findings(rollout).stream().filter(CheckFinding::pauses).toList();
     }
 
-    private static Optional<String> drop(int index, Rollout.Wave wave) {
+    /** Those of the analysis, or else the volume drop that release 6ad05f5a has found. */
+    public static List<CheckFinding> findings(Rollout rollout) {
+        return rollout.analysis()
+                .map(Analysis::findings)
+                .orElseGet(() ->
+                        IntStream.range(0, rollout.waves().size())
+                                .mapToObj(wave -> wholeVolume(rollout, wave))
+                                .flatMap(Optional::stream)
+                                .limit(1)
+                                .toList());
+    }
+
+    private static Optional<CheckFinding> wholeVolume(Rollout rollout, int index) {
+        Rollout.Wave wave = rollout.waves().get(index);
         return wave.dataFlow()
                 .flatMap(WaveFlow::volumeDrop)
-                .map(drop -> "in %s, %s".formatted(Rollout.Wave.label(index, wave.name()), drop));
+                .map(text ->
+                        new CheckFinding(
+                                Analysis.WHOLE_VOLUME,
+                                CheckFinding.Severity.PAUSE,
+                                text,
+                                new CheckFinding.Extent(
+                                        index,
+                                        wave.startedAt().orElse(rollout.request().createdAt()),
+                                        wave.counts().of(TargetStatus.SUCCEEDED),
+                                        List.of()),
+                                Optional.empty(),
+                                JsonObject.ofStored(
+                                                rollout.annotations(),
+                                                "the annotations of a rollout")
+                                        .optionalObject(ACCEPTED)
+                                        .map(note ->
+                                                new CheckFinding.Acceptance(
+                                                        note.text("by"),
+                                                        Instant.parse(note.text("at"))))));
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param asked since when the executor is asked to change it, and has not answered; whoever leads
  *     next counts it as under way. While a request has to be merged this is when to ask again
  * @param deferral why the executor has not started it, and when to ask again
+ * @param isSuspect an open finding of the analysis is about it
  */
 public record Observations(
         boolean wasHealthy,
@@ -31,7 +32,8 @@ public record Observations(
         Optional<Instant> waitingSince,
         Optional<Instant> returningSince,
         Optional<Instant> asked,
-        Optional<Deferral> deferral) {
+        Optional<Deferral> deferral,
+        boolean isSuspect) {
     public static final Observations NONE = fresh(Before.WELL, Optional.empty(), Optional.empty());
 
     /** Whose fault it is when an agent does not get along with a change. */
@@ -69,7 +71,8 @@ public record Observations(
                 waitingSince,
                 returningSince,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Of a target that was not started. */
@@ -100,7 +103,15 @@ public record Observations(
     public Observations found(Before condition) {
         Before now = before == Before.HARMED ? before : condition;
         return new Observations(
-                wasHealthy, isUnwell, relapses, now, waitingSince, returningSince, asked, deferral);
+                wasHealthy,
+                isUnwell,
+                relapses,
+                now,
+                waitingSince,
+                returningSince,
+                asked,
+                deferral,
+                isSuspect);
     }
 
     /** At the begin of the way back. */
@@ -119,7 +130,8 @@ public record Observations(
                         waitingSince,
                         returningSince,
                         asked,
-                        deferral);
+                        deferral,
+                        isSuspect);
     }
 
     public Observations unwell(boolean isRelapse) {
@@ -133,7 +145,8 @@ public record Observations(
                         waitingSince,
                         returningSince,
                         asked,
-                        deferral);
+                        deferral,
+                        isSuspect);
     }
 
     /** The executor is about to be asked, perhaps again. */
@@ -169,7 +182,21 @@ public record Observations(
                 waitingSince,
                 returningSince,
                 nextAsked,
-                nextDeferral);
+                nextDeferral,
+                isSuspect);
+    }
+
+    public Observations suspect(boolean next) {
+        return new Observations(
+                wasHealthy,
+                isUnwell,
+                relapses,
+                before,
+                waitingSince,
+                returningSince,
+                asked,
+                deferral,
+                next);
     }
 
     /** The stored form; what is usual is left out. */
@@ -183,6 +210,9 @@ public record Observations(
         }
         if (isUnwell) {
             entries.put("isUnwell", Value.of(true));
+        }
+        if (isSuspect) {
+            entries.put("isSuspect", Value.of(true));
         }
         if (relapses > 0) {
             entries.put("relapses", Value.of(relapses));
@@ -214,7 +244,8 @@ public record Observations(
                 object.optionalText("waitingSince").map(Instant::parse),
                 object.optionalText("returningSince").map(Instant::parse),
                 object.optionalText("asked").map(Instant::parse),
-                object.optionalObject("deferral").map(Deferral::of));
+                object.optionalObject("deferral").map(Deferral::of),
+                object.optionalFlag("isSuspect").orElse(false));
     }
 
     private static Before before(JsonObject stored) {

@@ -18,8 +18,10 @@ public enum OperatorAction {
     RETRY_FAILED,
     /** Lets this rollout start targets inside of a freeze; needs a reason, which stays visible. */
     OVERRIDE_FREEZE,
-    /** Accepts that the change lowers the data volume, for all waves, and continues. */
-    ACCEPT_VOLUME_DROP;
+    /** Accepts every open finding about a lower data volume. */
+    ACCEPT_VOLUME_DROP,
+    /** Accepts one finding as intended, for all waves. */
+    ACCEPT_FINDING;
 
     /** Spelling in paths and answers. */
     public String text() {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.lib.base.Value;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param policy the policy as it was when the rollout was created, with its name, path and commit;
  *     later changes in Git do not touch a rollout
  * @param waves in the order in which they run
+ * @param analysis empty without the data flow check, and until the rollout starts
  */
 public record Rollout(
         RolloutId id,
@@ -23,12 +25,30 @@ public record Rollout(
         Value.Mapping policy,
         Value.Mapping annotations,
         State state,
-        List<Wave> waves) {
+        List<Wave> waves,
+        Optional<Analysis> analysis) {
     public Rollout {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(policy, "policy");
         Objects.requireNonNull(annotations, "annotations");
         waves = List.copyOf(waves);
+    }
+
+    /** A rollout that has not been analyzed. */
+    public Rollout(
+            RolloutId id,
+            Change change,
+            Request request,
+            Value.Mapping policy,
+            Value.Mapping annotations,
+            State state,
+            List<Wave> waves) {
+        this(id, change, request, policy, annotations, state, waves, Optional.empty());
+    }
+
+    /** Whether it changes a version or restarts, so that configurations stay as they are. */
+    public boolean keepsConfiguration() {
+        return change.kind() == RolloutKind.VERSION || isRestart();
     }
 
     public boolean isRestart() {
@@ -57,8 +77,8 @@ public record Rollout(
         boolean isLookedAt =
                 waves.get(state.currentWave()).checks().stream().anyMatch(check -> !check.isOver());
         boolean isFlowOpen =
-                waves.stream().anyMatch(Wave::awaitsDataFlow)
-                        || DataFlowNotes.unacceptedDrop(this).isPresent();
+                analysis.filter(each -> each.progress().pending() > 0).isPresent()
+                        || !DataFlowNotes.pausing(this).isEmpty();
         if (change.kind() == RolloutKind.CONFIG && (isLookedAt || isFlowOpen)) {
             statuses.add(TargetStatus.SUCCEEDED);
         }
@@ -134,8 +154,7 @@ public record Rollout(
      * @param acknowledgedFailures failures that an operator took note of; they do not count towards
      *     the threshold again
      * @param checks how far those are that the policy names; empty until its agents are through
-     * @param dataFlow empty until one of its agents has passed the health wait, and without the
-     *     check
+     * @param dataFlow empty until the data flow check has judged one of its agents
      */
     public record Wave(
             String name,
@@ -177,12 +196,6 @@ public record Rollout(
                     counts,
                     checks,
                     Optional.empty());
-        }
-
-        /** Whether the data flow check has begun and has not judged every succeeded target yet. */
-        public boolean awaitsDataFlow() {
-            return dataFlow.filter(flow -> flow.settled() < counts.of(TargetStatus.SUCCEEDED))
-                    .isPresent();
         }
 
         /** Such as {@code wave 3 ("all")}: a name like "all" cannot stand alone in a sentence. */

@@ -1,11 +1,13 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -58,9 +60,14 @@ public sealed interface RolloutChange {
         }
     }
 
-    /** The state of a wave's data flow check, and the results that were added to it. */
-    record SetDataFlow(int wave, WaveFlow flow, List<TargetFlow> results) implements RolloutChange {
+    /** The state of the data flow analysis. */
+    record SetAnalysis(Analysis analysis) implements RolloutChange {}
+
+    /** The summaries of waves, by their index, and the new results of targets. */
+    record SetDataFlow(Map<Integer, WaveFlow> waves, List<TargetFlow> results)
+            implements RolloutChange {
         public SetDataFlow {
+            waves = Map.copyOf(waves);
             results = List.copyOf(results);
         }
     }

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,21 @@ public interface RolloutStore {
 
     /** Every live rollout, the oldest first. */
     List<Rollout> live();
+
+    /** Rollouts with an analysis that completed after this time. */
+    List<Rollout> watched(Instant since);
+
+    /** The started targets whose agents report the change now, or are still offered it. */
+    ChangedHosts stillChanged(Rollout rollout);
+
+    /**
+     * @param hosts the names of up to ten, failed ones first
+     */
+    record ChangedHosts(int agents, int failed, List<String> hosts) {
+        public ChangedHosts {
+            hosts = List.copyOf(hosts);
+        }
+    }
 
     RolloutPage list(RolloutQuery query);
 

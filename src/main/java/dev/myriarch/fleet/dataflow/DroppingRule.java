@@ -5,14 +5,16 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Decides whether an agent is dropping data. The state is harder to leave than to keep, so that it
- * does not flap:
+ * Decides whether a component is dropping data or is stalled, for the agent list and for rollouts.
+ * An agent's state is harder to leave than to keep, so that it does not flap:
  *
  * <ul>
- *   <li>It starts when a component lost at least 1% of a signal in the latest report and in one of
- *       the three before, or when a queue grew (or was full) over two reports with nothing sent.
+ *   <li>It starts when a component lost at least 1% of a signal in the latest report and in another
+ *       of the last ten, or when a queue grew (or was full) over two reports with nothing sent. A
+ *       batch that is still filling is no stall.
  *   <li>It ends after three reports in which the component lost less than 0.5%, if the component
  *       delivered data or is gone. An idle component proves nothing, and needs ten minutes.
  * </ul>
@@ -23,7 +25,21 @@ public final class DroppingRule {
     private static final int CLEAN_REPORTS = 3;
     private static final Duration IDLE_RECOVERY = Duration.ofMinutes(10);
 
+    private static final int RECENT_REPORTS = 10;
+
     private DroppingRule() {}
+
+    /**
+     * @param share of the component's items that did not get through in the period; 1 for a stall
+     * @param isConfirmed false after one report, which may be the collector's start or a slow
+     *     request
+     */
+    public record Problem(
+            Dropping.Reason reason,
+            double share,
+            Instant since,
+            Instant until,
+            boolean isConfirmed) {}
 
     /**
      * The state after a report.
@@ -39,43 +55,102 @@ public final class DroppingRule {
         }
         FlowSample latest = samples.getLast();
         Instant since = state.map(Dropping::since).orElse(latest.to());
-        List<FlowSample> recent =
-                newest(samples, FlowHistory.UNMERGED).stream()
-                        .filter(sample -> sample.processStart().equals(latest.processStart()))
-                        .toList();
+        List<FlowSample> process = FlowHistory.lastProcess(samples);
         return latest.figures().components().keySet().stream()
                 .flatMap(key ->
-                        reason(key, recent)
-                                .map(reason -> new Dropping(since, key, reason))
+                        problem(key, process, ENTER_SHARE)
+                                .filter(each ->
+                                        each.isConfirmed() && each.until().equals(latest.to()))
+                                .map(each -> new Dropping(since, key, each.reason()))
                                 .stream())
                 .min(Comparator.comparing(Dropping::reason).thenComparing(Dropping::source));
     }
 
-    private static Optional<Dropping.Reason> reason(ComponentSignal key, List<FlowSample> recent) {
-        if (recent.size() < 2) {
+    /**
+     * What is wrong with a component now, or was within its last three reports.
+     *
+     * @param process the samples of one collector process, oldest first
+     * @param limit the share of its items from which a loss counts
+     */
+    public static Optional<Problem> problem(
+            ComponentSignal key, List<FlowSample> process, double limit) {
+        if (process.isEmpty()) {
             return Optional.empty();
         }
-        ComponentFigures latest = recent.getLast().figures().of(key);
-        boolean isLosing =
-                lostShare(latest) >= ENTER_SHARE
-                        && recent.stream()
-                                        .filter(sample ->
-                                                lostShare(sample.figures().of(key)) >= ENTER_SHARE)
-                                        .count()
-                                >= 2;
-        if (isLosing
-                && key.component().kind() == FlowComponentKind.EXPORTER
-                && latest.failed() > 0) {
-            return Optional.of(Dropping.Reason.EXPORT_FAILED);
+        Optional<Problem> loss = loss(key, process, limit);
+        Optional<Problem> stall = stall(key, process);
+        return Stream.of(loss, stall)
+                .flatMap(Optional::stream)
+                .min(
+                        Comparator.comparing((Problem each) -> !each.isConfirmed())
+                                .thenComparing(Problem::until, Comparator.reverseOrder())
+                                .thenComparing(Problem::reason));
+    }
+
+    private static Optional<Problem> loss(
+            ComponentSignal key, List<FlowSample> process, double limit) {
+        int first = -1;
+        int last = -1;
+        int deliveriesSince = 0;
+        long covered = 0;
+        long recent = FlowHistory.interval(process).toMillis() * RECENT_REPORTS;
+        for (int index = process.size() - 1; index >= 0 && covered < recent; index--) {
+            ComponentFigures figures = process.get(index).figures().of(key);
+            if (lostShare(figures) >= limit) {
+                first = index;
+                last = Math.max(last, index);
+            } else if (last < 0 && delivered(figures) > 0 && ++deliveriesSince >= CLEAN_REPORTS) {
+                return Optional.empty();
+            }
+            covered += process.get(index).span().toMillis();
         }
-        ComponentFigures previous = recent.get(recent.size() - 2).figures().of(key);
+        if (last < 0) {
+            return Optional.empty();
+        }
+        FlowSample period = FlowSample.merge(process.subList(first, last + 1));
+        ComponentFigures mean = period.figures().of(key);
+        boolean isExport =
+                key.component().kind() == FlowComponentKind.EXPORTER
+                        && process.get(last).figures().of(key).failed() > 0;
+        return Optional.of(
+                new Problem(
+                        isExport ? Dropping.Reason.EXPORT_FAILED : Dropping.Reason.REFUSED,
+                        lostShare(mean),
+                        period.from(),
+                        period.to(),
+                        first < last && lostShare(mean) >= limit));
+    }
+
+    /**
+     * A queue that stays the same may be a filling batch of a collector that reports no requests.
+     */
+    private static Optional<Problem> stall(ComponentSignal key, List<FlowSample> process) {
+        int first = process.size();
+        while (first > 0 && isStuck(process.get(first - 1).figures().of(key))) {
+            first--;
+        }
+        if (first == process.size()) {
+            return Optional.empty();
+        }
+        ComponentFigures latest = process.getLast().figures().of(key);
         boolean isFull = latest.queueCapacity() > 0 && latest.queueSize() >= latest.queueCapacity();
-        if (isStuck(previous)
-                && isStuck(latest)
-                && (latest.queueSize() > previous.queueSize() || isFull)) {
-            return Optional.of(Dropping.Reason.QUEUE_STALLED);
-        }
-        return isLosing ? Optional.of(Dropping.Reason.REFUSED) : Optional.empty();
+        boolean isConfirmed =
+                first < process.size() - 1
+                        && (isFull
+                                || latest.queueSize()
+                                        > process.get(first).figures().of(key).queueSize());
+        return Optional.of(
+                new Problem(
+                        Dropping.Reason.QUEUE_STALLED,
+                        1,
+                        process.get(first).from(),
+                        process.getLast().to(),
+                        isConfirmed));
+    }
+
+    /** The share of its items that a component lost or could not send in one report. */
+    public static double heldShare(ComponentFigures figures) {
+        return isStuck(figures) ? 1 : lostShare(figures);
     }
 
     private static boolean hasRecovered(ComponentSignal key, List<FlowSample> samples) {
@@ -97,7 +172,7 @@ public final class DroppingRule {
     }
 
     private static boolean isStuck(ComponentFigures figures) {
-        return figures.queueSize() > 0 && figures.sent() == 0;
+        return figures.queueSize() > 0 && figures.sent() == 0 && !figures.isBatching();
     }
 
     private static double delivered(ComponentFigures figures) {

@@ -200,6 +200,16 @@ public record FlowHistory(
         return FlowSample.merge(samples.subList(first, samples.size())).figures();
     }
 
+    /** The samples of the latest collector process. */
+    public static List<FlowSample> lastProcess(List<FlowSample> samples) {
+        int first = samples.size();
+        while (first > 0
+                && samples.get(first - 1).processStart().equals(samples.getLast().processStart())) {
+            first--;
+        }
+        return samples.subList(first, samples.size());
+    }
+
     /** An estimate of the report interval that errs on the long side; zero without samples. */
     public static Duration interval(List<FlowSample> samples) {
         Duration longest =

@@ -119,6 +119,14 @@ public final class JsonObject {
     }
 
     /** An integer within the bounds, both included. */
+    public double number(String key) {
+        return switch (value(key).orElse(Value.ofNull())) {
+            case Value.Decimal(double number) -> number;
+            case Value.Int(BigInteger number) -> number.doubleValue();
+            default -> throw invalid(key, "must be a number");
+        };
+    }
+
     public long integer(String key, long minimum, long maximum) {
         OptionalLong number = optionalInteger(key, minimum, maximum);
         return number.orElseThrow(() -> invalid(key, "is required"));

@@ -176,6 +176,20 @@ public final class RolloutCommand {
                 cli, "accept-volume-drop", Operation.ACCEPT_ROLLOUT_VOLUME_DROP, _ -> Map.of());
     }
 
+    @Command(
+            name = "accept-finding",
+            description = "Accepts one finding of the analysis as intended.")
+    int acceptFinding(
+            @Mixin RolloutControlOptions control,
+            @Parameters(index = "1", paramLabel = "FINDING", description = "The finding's ID.")
+                    String finding) {
+        return control.run(
+                cli,
+                "accept-finding",
+                Operation.ACCEPT_ROLLOUT_FINDING,
+                _ -> Map.of("finding", Value.of(finding)));
+    }
+
     @Command(name = "override-freeze", description = "Lets a rollout continue during a freeze.")
     int overrideFreeze(@Mixin RolloutControlOptions control) {
         return control.run(

@@ -42,6 +42,10 @@ public enum AuditAction {
             "rollout.accept_volume_drop",
             "rollout",
             "An operator accepted a lower data volume for a rollout or tried to."),
+    ACCEPT_FINDING(
+            "rollout.accept_finding",
+            "rollout",
+            "An operator accepted a finding of a rollout's analysis or tried to."),
     CHECK_WAVE(
             "rollout.check",
             "rollout",

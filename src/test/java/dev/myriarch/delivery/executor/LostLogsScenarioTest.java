@@ -175,6 +175,7 @@ final class LostLogsScenarioTest {
                 new CheckFactsPg(fleet.database()),
                 fleet.rollouts(),
                 new RenderedConfigStorePg(fleet.database())::find,
+                FleetInDatabase.analysis(fleet.database(), fleet.clock()),
                 runner::answered,
                 fleet.clock());
     }

@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.VersionRef;
 import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.EffectDispatcher;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.controller.VersionPlans;
@@ -46,6 +47,7 @@ import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
 import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
 import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
+import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.gitops.model.AffectedAgents;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -120,14 +122,14 @@ public final class VersionLab implements AutoCloseable {
     private final AtomicLong term = new AtomicLong(1);
     private final AtomicBoolean isReadOnly = new AtomicBoolean();
     private final AtomicInteger fits = new AtomicInteger();
-    private final Queue<Effect.JudgeDataFlow> rounds = new ConcurrentLinkedQueue<>();
+    private final Queue<Effect.AskCheck> rounds = new ConcurrentLinkedQueue<>();
     private final Leader leader;
 
     /** What one replica has while it leads. */
     public record Leader(RolloutRunner runner, VersionPlans plans, ExecutorCalls calls) {}
 
     /** Calls the executors, and leaves the rounds of the data flow check to the test. */
-    private record Dispatcher(ExecutorCalls calls, Queue<Effect.JudgeDataFlow> rounds)
+    private record Dispatcher(ExecutorCalls calls, Queue<Effect.AskCheck> rounds)
             implements EffectDispatcher {
         @Override
         public void tell(Effect.Notify notice) {
@@ -150,7 +152,7 @@ public final class VersionLab implements AutoCloseable {
         }
 
         @Override
-        public void judge(Effect.JudgeDataFlow round) {
+        public void ask(Effect.AskCheck round) {
             rounds.add(round);
         }
     }
@@ -239,7 +241,10 @@ public final class VersionLab implements AutoCloseable {
                                                         new PinStorePg(
                                                                 database(), AuditLogPg::new)),
                                                 clock)),
-                                (_, _, _) -> List.of()),
+                                (_, _, _) -> List.of(),
+                                new Canaries(
+                                        new FlowStorePg(database()),
+                                        new RenderedConfigStorePg(database())::find)),
                         bus,
                         clock,
                         this::surroundings,
@@ -361,7 +366,7 @@ public final class VersionLab implements AutoCloseable {
     }
 
     /** The next round of the data flow check that the engine has requested. */
-    public Optional<Effect.JudgeDataFlow> takeRound() {
+    public Optional<Effect.AskCheck> takeRound() {
         return Optional.ofNullable(rounds.poll());
     }
 

@@ -102,6 +102,7 @@ final class WaveChecksPgTest {
                 new CheckFactsPg(fleet.database()),
                 fleet.rollouts(),
                 rendered,
+                FleetInDatabase.analysis(fleet.database(), fleet.clock()),
                 runner::answered,
                 fleet.clock());
     }

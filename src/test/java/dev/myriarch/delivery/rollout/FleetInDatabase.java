@@ -7,11 +7,15 @@ import dev.myriarch.delivery.revert.FleetContext;
 import dev.myriarch.delivery.revert.PinReconciler;
 import dev.myriarch.delivery.revert.PinnedRevisions;
 import dev.myriarch.delivery.revert.pg.RevertStorePg;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
+import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.EffectDispatcher;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
 import dev.myriarch.delivery.rollout.pg.CommitAuthorsPg;
 import dev.myriarch.delivery.rollout.pg.DecisionStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
@@ -34,6 +38,7 @@ import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
 import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
 import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
+import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.gitops.model.AffectedAgents;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -58,6 +63,7 @@ import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +105,7 @@ public final class FleetInDatabase implements AutoCloseable {
     private final List<String> notices = new ArrayList<>();
     private final List<Effect.Update> updates = new ArrayList<>();
     private Consumer<Effect.AskCheck> checks = _ -> {};
-    private final List<Effect.JudgeDataFlow> rounds = new ArrayList<>();
+    private final List<Effect.AskCheck> rounds = new ArrayList<>();
     private final RolloutRunner runner = replica();
 
     /**
@@ -140,7 +146,10 @@ public final class FleetInDatabase implements AutoCloseable {
                                                 new BaselineStorePg(database),
                                                 new Pins(new PinStorePg(database, AuditLogPg::new)),
                                                 clock)),
-                        new KnownRejections(agents, new RenderedConfigStorePg(database))::of),
+                        new KnownRejections(agents, new RenderedConfigStorePg(database))::of,
+                        new Canaries(
+                                new FlowStorePg(database),
+                                new RenderedConfigStorePg(database)::find)),
                 bus,
                 clock,
                 () -> RolloutView.Surroundings.calm(Duration.ofMinutes(2)),
@@ -163,18 +172,31 @@ public final class FleetInDatabase implements AutoCloseable {
 
         @Override
         public void ask(Effect.AskCheck question) {
-            checks.accept(question);
-        }
-
-        @Override
-        public void judge(Effect.JudgeDataFlow round) {
-            rounds.add(round);
+            if (question.check().equals(Analysis.NAME)) {
+                rounds.add(question);
+            } else {
+                checks.accept(question);
+            }
         }
     }
 
+    /** The analysis of a replica that has just become the leader, for a fleet without senders. */
+    public static AnalysisRounds analysis(Database database, InstantSource clock) {
+        return new AnalysisRounds(
+                new RolloutStorePg(database),
+                rollout ->
+                        new AnalysisSourcePg(
+                                database,
+                                rollout,
+                                new RenderedConfigStorePg(database)::find,
+                                (_, _, _) -> List.of()),
+                () -> Instant.EPOCH,
+                clock);
+    }
+
     /** The rounds of the data flow check that were requested since the last call. */
-    public List<Effect.JudgeDataFlow> takeRounds() {
-        List<Effect.JudgeDataFlow> taken = rounds.stream().distinct().toList();
+    public List<Effect.AskCheck> takeRounds() {
+        List<Effect.AskCheck> taken = rounds.stream().distinct().toList();
         rounds.clear();
         return taken;
     }

@@ -100,7 +100,9 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
                             with(
                                     set.wave(),
                                     checked(rollout.waves().get(set.wave()), set.checks())));
-            case RolloutChange.NoteFlowBefore _, RolloutChange.SetDataFlow _ ->
+            case RolloutChange.NoteFlowBefore _,
+                    RolloutChange.SetDataFlow _,
+                    RolloutChange.SetAnalysis _ ->
                     throw new AssertionError(
                             "a rollout without self-telemetry has no data flow check");
             case RolloutChange.NoteBefore _, RolloutChange.AddEvent _ -> Optional.of(this);

@@ -44,7 +44,12 @@ class DroppingRuleTest {
 
     @Test
     void singleFailureSmallLossAndBacklogAreNotDropping() {
-        assertThat(states("oxoooxosssssbbbb")).isEqualTo("................");
+        assertThat(states("oxooooooooooxosssssbbbb")).isEqualTo(".......................");
+    }
+
+    @Test
+    void lossThatRecursWithinTenReportsIsDropping() {
+        assertThat(states("oxooooxooo")).isEqualTo("......EEE.");
     }
 
     @Test

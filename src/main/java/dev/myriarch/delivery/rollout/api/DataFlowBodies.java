@@ -4,11 +4,13 @@ import static dev.myriarch.delivery.rollout.api.RolloutBodies.present;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
-import dev.myriarch.delivery.rollout.flow.VolumeRule;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.gen.DataFlowComparisonDto;
 import dev.myriarch.platform.gen.DataFlowFiguresDto;
@@ -27,14 +29,23 @@ final class DataFlowBodies {
     static Optional<WaveDataFlowDto> of(Rollout rollout, PolicySnapshot policy, Rollout.Wave wave) {
         return DataFlowNotes.interval(rollout)
                 .filter(_ -> policy.gates().dataFlow().enabled())
-                .map(interval ->
-                        of(rollout, wave, new VolumeRule(policy.gates().dataFlow(), interval)));
+                .map(_ -> of(rollout, wave, policy.gates().dataFlow()));
     }
 
-    private static WaveDataFlowDto of(Rollout rollout, Rollout.Wave wave, VolumeRule rule) {
+    private static WaveDataFlowDto of(Rollout rollout, Rollout.Wave wave, DataFlowRules rules) {
         FlowSummary summary = wave.dataFlow().map(WaveFlow::summary).orElse(FlowSummary.EMPTY);
-        Optional<String> drop = wave.dataFlow().flatMap(WaveFlow::volumeDrop);
-        Optional<Rollout.Approval> accepted = drop.flatMap(_ -> DataFlowNotes.acceptance(rollout));
+        // An accepted drop holds for the later waves that have it too.
+        Optional<CheckFinding> drop =
+                DataFlowNotes.findings(rollout).stream()
+                        .filter(each ->
+                                each.subject().code().isVolumeDrop()
+                                        && each.severity() == CheckFinding.Severity.PAUSE)
+                        .filter(each ->
+                                rollout.waves().get(each.extent().wave()).equals(wave)
+                                        || (!each.isOpen()
+                                                && summary.agents(Outcome.LOWER_VOLUME) > 0))
+                        .findFirst();
+        Optional<CheckFinding.Acceptance> accepted = drop.flatMap(CheckFinding::acceptance);
         State state = state(rollout, wave, summary, drop);
         return new WaveDataFlowDto(
                 state.name(),
@@ -51,9 +62,9 @@ final class DataFlowBodies {
                 summary.components().stream()
                         .map(each ->
                                 new DataFlowComparisonDto(
-                                        each.key().kind().text(),
-                                        each.key().id(),
-                                        each.key().signal(),
+                                        each.key().component().kind().text(),
+                                        each.key().component().id(),
+                                        each.key().signal().text(),
                                         figures(each.before()),
                                         figures(each.after())))
                         .toList(),
@@ -64,14 +75,19 @@ final class DataFlowBodies {
                                         present(each.exporter()),
                                         each.before(),
                                         each.after(),
-                                        rule.isDrop(each)))
+                                        drop.isPresent()
+                                                && each.after() * 100
+                                                        < each.before()
+                                                                * (100
+                                                                        - rules
+                                                                                .maxVolumeDropPercent())))
                         .toList(),
-                accepted.map(Rollout.Approval::by),
-                accepted.map(Rollout.Approval::at));
+                accepted.map(CheckFinding.Acceptance::by),
+                accepted.map(CheckFinding.Acceptance::at));
     }
 
     private static State state(
-            Rollout rollout, Rollout.Wave wave, FlowSummary summary, Optional<String> drop) {
+            Rollout rollout, Rollout.Wave wave, FlowSummary summary, Optional<CheckFinding> drop) {
         int failed = summary.agents(Outcome.FAILED);
         int unproven = summary.agents(Outcome.UNPROVEN);
         int passed = summary.agents(Outcome.PASSED) + summary.agents(Outcome.LOWER_VOLUME);
@@ -82,11 +98,9 @@ final class DataFlowBodies {
                             .formatted(failed, Plural.of(failed + unproven + passed, "agent")));
         }
         if (drop.isPresent()) {
-            return new State(
-                    DataFlowNotes.acceptance(rollout).isPresent() ? "accepted" : "volume_drop",
-                    drop.get());
+            return new State(drop.get().isOpen() ? "volume_drop" : "accepted", drop.get().text());
         }
-        if (wave.awaitsDataFlow() && rollout.state().status().isLive()) {
+        if (wave.counts().of(TargetStatus.VERIFYING) > 0 && rollout.state().status().isLive()) {
             return new State("checking", "waiting for reports from after the change");
         }
         if (passed > 0) {

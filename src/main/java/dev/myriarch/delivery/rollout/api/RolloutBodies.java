@@ -1,17 +1,20 @@
 package dev.myriarch.delivery.rollout.api;
 
+import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.VersionRef;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.decision.Estimate;
+import dev.myriarch.delivery.rollout.decision.FindingTexts;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.engine.ActionRules;
 import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
@@ -19,6 +22,7 @@ import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.SelectorJson;
 import dev.myriarch.delivery.rollout.policy.Threshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
+import dev.myriarch.platform.gen.ChangedHostsDto;
 import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.NewReferenceDto;
 import dev.myriarch.platform.gen.RolloutActionDto;
@@ -80,7 +84,10 @@ public final class RolloutBodies {
                 state.startedAt(),
                 state.updatedAt(),
                 state.finishedAt(),
-                waiting.rollout().map(RolloutBodies::waiting));
+                waiting.rollout().map(RolloutBodies::waiting),
+                rollout.analysis()
+                        .flatMap(each -> each.regressions().stream().findFirst())
+                        .map(FindingTexts::withHosts));
     }
 
     /**
@@ -90,6 +97,7 @@ public final class RolloutBodies {
             RolloutView view,
             RolloutWaiting waiting,
             RolloutFailures failures,
+            Optional<RolloutStore.ChangedHosts> changed,
             Optional<Estimate> estimate,
             CommitLookup.Cause cause,
             Person person,
@@ -135,7 +143,10 @@ public final class RolloutBodies {
                 commit(rollout).map(RolloutCommitDto::new),
                 waiting.rollout().map(RolloutBodies::waiting),
                 estimate.map(RolloutBodies::estimate),
-                ActionRules.actions(view, person).stream().map(RolloutBodies::action).toList());
+                ActionRules.actions(view, person).stream().map(RolloutBodies::action).toList(),
+                AnalysisBodies.of(view, names),
+                changed.map(
+                        each -> new ChangedHostsDto(each.agents(), each.hosts(), each.failed())));
     }
 
     public static RolloutEstimateDto estimate(Estimate estimate) {
@@ -170,6 +181,9 @@ public final class RolloutBodies {
         rollout.waves().stream()
                 .flatMap(wave -> wave.approval().stream())
                 .forEach(approval -> references.add(approval.by()));
+        DataFlowNotes.findings(rollout).stream()
+                .flatMap(finding -> finding.acceptance().stream())
+                .forEach(acceptance -> references.add(acceptance.by()));
         return references;
     }
 

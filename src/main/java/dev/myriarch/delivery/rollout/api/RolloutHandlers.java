@@ -34,6 +34,7 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.gen.CommitTitleDto;
+import dev.myriarch.platform.gen.FindingAcceptanceDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Query;
 import dev.myriarch.platform.gen.RolloutActionRequestDto;
@@ -58,6 +59,9 @@ import java.util.stream.Collectors;
 
 /** Rollouts as the API shows them, and what operators do with them. Thread-safe. */
 public final class RolloutHandlers {
+    private static final Set<RolloutStatus> STOPPED =
+            Set.of(RolloutStatus.PAUSED, RolloutStatus.FAILED, RolloutStatus.ABORTED);
+
     private final RolloutStore rollouts;
     private final RolloutViews views;
     private final EstimateCache estimates;
@@ -108,6 +112,7 @@ public final class RolloutHandlers {
                 Map.entry(Operation.LIST_ROLLOUT_TIMELINE, this::timeline),
                 Map.entry(Operation.LIST_ROLLOUT_CHANGES, this::changes),
                 Map.entry(Operation.APPROVE_ROLLOUT_WAVE, this::approve),
+                Map.entry(Operation.ACCEPT_ROLLOUT_FINDING, this::acceptFinding),
                 Map.entry(Operation.PAUSE_ROLLOUT, action(OperatorAction.PAUSE)),
                 Map.entry(Operation.RESUME_ROLLOUT, action(OperatorAction.RESUME)),
                 Map.entry(Operation.ABORT_ROLLOUT, action(OperatorAction.ABORT)),
@@ -189,6 +194,21 @@ public final class RolloutHandlers {
         return act(request, OperatorAction.APPROVE, body.reason(), precondition);
     }
 
+    private ApiResponse acceptFinding(ApiRequest request) throws IOException {
+        FindingAcceptanceDto body = FindingAcceptanceDto.read(request.json());
+        if (body.finding().isEmpty()) {
+            throw RolloutQueries.badRequest("finding must be the ID of an open finding");
+        }
+        requireChange(request);
+        Requested requested =
+                new Requested(
+                        OperatorAction.ACCEPT_FINDING,
+                        person(request),
+                        body.reason().orElse("").strip(),
+                        body.finding());
+        return rollout(actor.act(id(request), requested, ActionPrecondition.NONE).id(), request);
+    }
+
     private ApiResponse act(
             ApiRequest request,
             OperatorAction action,
@@ -215,6 +235,11 @@ public final class RolloutHandlers {
                                 view,
                                 RolloutWaiting.of(view, now),
                                 rollouts.failures(view.rollout()),
+                                Optional.of(view.rollout())
+                                        .filter(each ->
+                                                STOPPED.contains(each.state().status())
+                                                        && !each.isRestart())
+                                        .map(rollouts::stillChanged),
                                 estimates.of(view, now),
                                 commits.cause(
                                         view.rollout(), request.required(Principal.class).fleets()),

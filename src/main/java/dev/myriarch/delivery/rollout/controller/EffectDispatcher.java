@@ -25,11 +25,6 @@ public interface EffectDispatcher {
         throw new IllegalStateException("checks are not available here");
     }
 
-    /** Judges a wave's data flow; while the same round is running, nothing happens. */
-    default void judge(Effect.JudgeDataFlow round) {
-        throw new IllegalStateException("the data flow check is not available here");
-    }
-
     /** Whether the executor was asked for this rollout and has not answered yet. */
     default boolean isBusy(RolloutId rollout) {
         return false;

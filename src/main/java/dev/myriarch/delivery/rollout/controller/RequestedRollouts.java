@@ -90,7 +90,7 @@ public final class RequestedRollouts {
     private Decision plan(
             RolloutId id, Scope scope, FleetView.Goal goal, Optional<RolloutView> live) {
         String fleet = scope.fleet().name();
-        return RolloutPlanner.planRequested(
+        return runner.withCanaries(
                 new FleetView(
                         fleet,
                         RolloutKind.CONFIG,
@@ -99,6 +99,6 @@ public final class RequestedRollouts {
                         live,
                         Optional.empty(),
                         id),
-                clock.instant());
+                view -> RolloutPlanner.planRequested(view, clock.instant()));
     }
 }

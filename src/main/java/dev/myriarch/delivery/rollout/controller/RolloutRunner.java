@@ -50,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -91,7 +92,8 @@ public final class RolloutRunner {
             CommitAuthors authors,
             StoppedAgents stopped,
             FleetRevisions revisions,
-            Rejections rejections) {}
+            Rejections rejections,
+            Canaries canaries) {}
 
     /** Finds what the agents' collectors are known to reject in their assigned configurations. */
     @FunctionalInterface
@@ -192,13 +194,20 @@ public final class RolloutRunner {
                                     current,
                                     declared.orElseThrow(),
                                     view,
-                                    RolloutPlanner.plan(view, clock.instant()))
+                                    withCanaries(
+                                            view,
+                                            each -> RolloutPlanner.plan(each, clock.instant())))
                             : RolloutPlanner.planDeleted(view, clock.instant());
             if (inParts(plan).stream().allMatch(part -> write(part, GITOPS))) {
                 return;
             }
         }
         throw lost("the rollout of fleet " + fleet);
+    }
+
+    /** See {@link Canaries}. */
+    Decision withCanaries(FleetView view, Function<FleetView, Decision> planner) {
+        return stores.canaries().plan(view, planner);
     }
 
     /** A new rollout starts paused if a collector is known to reject its configuration. */
@@ -399,26 +408,14 @@ public final class RolloutRunner {
         decideAbout(id, event.agents(), event);
     }
 
-    /** The results of a round of the data flow check. Repeating the call changes nothing. */
-    public void answered(RolloutId id, EngineEvent.DataFlowJudged event) {
+    /** What came back for a check. Repeating the call changes nothing. */
+    public void answered(RolloutId id, EngineEvent.CheckEvent event) {
         decideAbout(id, event.agents(), event);
     }
 
     private void decideAbout(RolloutId id, List<AgentId> agents, EngineEvent event) {
         for (int round = 0; round < ROUNDS; round++) {
             Optional<RolloutView> view = stores.views().view(id, agents, surroundings.get());
-            if (view.isEmpty()
-                    || write(RolloutDecider.decide(view.get(), event, clock.instant()), SYSTEM)) {
-                return;
-            }
-        }
-        throw lost("rollout " + id);
-    }
-
-    /** What came back for a check. Saying it twice changes nothing. */
-    public void answered(RolloutId id, EngineEvent.CheckAnswered event) {
-        for (int round = 0; round < ROUNDS; round++) {
-            Optional<RolloutView> view = stores.views().view(id, event, surroundings.get());
             if (view.isEmpty()
                     || write(RolloutDecider.decide(view.get(), event, clock.instant()), SYSTEM)) {
                 return;
@@ -555,7 +552,6 @@ public final class RolloutRunner {
             case Effect.StartUpdates updates -> dispatcher.start(updates);
             case Effect.CancelUpdates updates -> dispatcher.cancel(updates);
             case Effect.AskCheck question -> dispatcher.ask(question);
-            case Effect.JudgeDataFlow round -> dispatcher.judge(round);
         }
     }
 

@@ -9,6 +9,8 @@ import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.StartPermit;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
@@ -87,6 +89,7 @@ public final class TargetWorkQueue {
             int currentWave,
             List<WaveStatus> waves,
             Value.Mapping annotations,
+            Optional<StartPermit> release,
             Surroundings around,
             Map<TargetStatus, Integer> counts) {
         static Outline of(RolloutView view, Map<TargetStatus, Integer> moves) {
@@ -101,6 +104,7 @@ public final class TargetWorkQueue {
                     rollout.state().currentWave(),
                     rollout.waves().stream().map(Rollout.Wave::status).toList(),
                     rollout.annotations(),
+                    rollout.analysis().map(Analysis::release),
                     view.surroundings(),
                     counts);
         }

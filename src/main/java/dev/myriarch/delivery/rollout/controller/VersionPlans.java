@@ -246,7 +246,7 @@ public final class VersionPlans {
             Decision plan =
                     isDeleted
                             ? RolloutPlanner.planDeleted(view, now)
-                            : RolloutPlanner.plan(view, now);
+                            : runner.withCanaries(view, each -> RolloutPlanner.plan(each, now));
             if (plan.changes().stream().anyMatch(Change.Create.class::isInstance)
                     && !isGateReady(view)) {
                 // The fleet stays due, so the next run tries again.

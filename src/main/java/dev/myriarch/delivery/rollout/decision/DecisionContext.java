@@ -33,12 +33,14 @@ public final class DecisionContext {
     private final RolloutView view;
     private final Instant now;
     private final boolean needsUpdater;
+    private final boolean checksDataFlow;
     private final List<Freeze> freezes;
     private final Map<Optional<ZoneId>, StartTime> startTimes = new HashMap<>();
 
     public DecisionContext(RolloutView view, Instant now) {
         this.view = view;
         this.now = now;
+        this.checksDataFlow = view.checksDataFlow();
         this.needsUpdater =
                 kind() == RolloutKind.VERSION
                         && UPDATER.equals(
@@ -76,6 +78,10 @@ public final class DecisionContext {
 
     public RolloutView.Surroundings surroundings() {
         return view.surroundings();
+    }
+
+    public boolean checksDataFlow() {
+        return checksDataFlow;
     }
 
     /** Whether versions are changed by the updaters beside the collectors. */

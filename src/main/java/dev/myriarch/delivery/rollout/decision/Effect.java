@@ -51,8 +51,9 @@ public sealed interface Effect {
     }
 
     /**
-     * Asks a check of a wave; {@link EngineEvent.CheckAnswered} brings the answer. While the same
-     * question is being asked, nothing happens.
+     * Asks a check of a wave, or the data flow analysis; {@link EngineEvent.CheckAnswered} or
+     * {@link EngineEvent.Analyzed} brings the answer. While the same question is being asked,
+     * nothing happens.
      *
      * @param due names the question among all that are asked of the check
      */
@@ -63,14 +64,6 @@ public sealed interface Effect {
             Objects.requireNonNull(due, "due");
         }
     }
-
-    /**
-     * Judges the data flow of a wave's succeeded targets; {@link EngineEvent.DataFlowJudged} brings
-     * the results.
-     *
-     * @param due identifies the round
-     */
-    record JudgeDataFlow(RolloutId rollout, int wave, Instant due) implements Effect {}
 
     /**
      * Tells people.

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.platform.domain.AgentId;
@@ -29,8 +30,14 @@ public sealed interface EngineEvent {
      * An operator asks for something; {@code ActionRules.refusal} says whether it is allowed.
      *
      * @param reason may be empty
+     * @param finding the ID for {@link OperatorAction#ACCEPT_FINDING}; empty for other actions
      */
-    record Requested(OperatorAction action, Person person, String reason) implements EngineEvent {
+    record Requested(OperatorAction action, Person person, String reason, String finding)
+            implements EngineEvent {
+        public Requested(OperatorAction action, Person person, String reason) {
+            this(action, person, reason, "");
+        }
+
         public Requested {
             Objects.requireNonNull(action, "action");
             Objects.requireNonNull(person, "person");
@@ -101,9 +108,17 @@ public sealed interface EngineEvent {
         }
     }
 
+    /** The result of {@link Effect.AskCheck}. */
+    sealed interface CheckEvent extends EngineEvent {
+        /** The targets that the decision's view must have. */
+        default List<AgentId> agents() {
+            return List.of();
+        }
+    }
+
     /**
-     * The result of {@link Effect.AskCheck}, whose {@code wave}, {@code check} and {@code due} it
-     * repeats.
+     * The answer of a wave's check to {@link Effect.AskCheck}, whose {@code wave}, {@code check}
+     * and {@code due} it repeats.
      *
      * @param before what the query said when the wave began; empty when that was not asked, or not
      *     answered
@@ -116,7 +131,7 @@ public sealed interface EngineEvent {
             CheckReply reply,
             Optional<Double> before,
             String query)
-            implements EngineEvent {
+            implements CheckEvent {
         public CheckAnswered {
             Objects.requireNonNull(check, "check");
             Objects.requireNonNull(due, "due");
@@ -127,19 +142,22 @@ public sealed interface EngineEvent {
     }
 
     /**
-     * The result of {@link Effect.JudgeDataFlow}, whose {@code wave} and {@code due} it repeats.
+     * A round of the data flow analysis, whose {@code due} it repeats.
      *
-     * @param flow the wave's state, with {@code results} added
+     * @param waves the summaries of waves, by their index
+     * @param targets those with a new result; the decision's view must have them
      */
-    record DataFlowJudged(int wave, Instant due, WaveFlow flow, List<TargetFlow> results)
-            implements EngineEvent {
-        public DataFlowJudged {
-            results = List.copyOf(results);
+    record Analyzed(
+            Instant due, Analysis analysis, Map<Integer, WaveFlow> waves, List<TargetFlow> targets)
+            implements CheckEvent {
+        public Analyzed {
+            waves = Map.copyOf(waves);
+            targets = List.copyOf(targets);
         }
 
-        /** The targets that the decision changes, and that its view must have. */
+        @Override
         public List<AgentId> agents() {
-            return results.stream().filter(TargetFlow::marksTarget).map(TargetFlow::agent).toList();
+            return targets.stream().map(TargetFlow::agent).toList();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
+import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
@@ -28,6 +29,7 @@ import java.util.Set;
  * @param nextId identity of a rollout that is created now
  * @param stopped candidates whose assigned configuration is the change of a rollout that was rolled
  *     back or aborted, whether or not they were its targets
+ * @param canaries what the traffic of the candidates says about a new rollout
  */
 public record FleetView(
         String fleet,
@@ -37,13 +39,41 @@ public record FleetView(
         Optional<RolloutView> live,
         Optional<String> plannedTarget,
         RolloutId nextId,
-        Set<AgentId> stopped) {
+        Set<AgentId> stopped,
+        CanaryChoice canaries) {
     public FleetView {
         Objects.requireNonNull(fleet, "fleet");
         Objects.requireNonNull(kind, "kind");
         candidates = List.copyOf(candidates);
         Objects.requireNonNull(nextId, "nextId");
         stopped = Set.copyOf(stopped);
+    }
+
+    /** A fleet whose traffic is not known. */
+    public FleetView(
+            String fleet,
+            RolloutKind kind,
+            Optional<Goal> goal,
+            List<Candidate> candidates,
+            Optional<RolloutView> live,
+            Optional<String> plannedTarget,
+            RolloutId nextId,
+            Set<AgentId> stopped) {
+        this(
+                fleet,
+                kind,
+                goal,
+                candidates,
+                live,
+                plannedTarget,
+                nextId,
+                stopped,
+                CanaryChoice.NONE);
+    }
+
+    public FleetView with(CanaryChoice choice) {
+        return new FleetView(
+                fleet, kind, goal, candidates, live, plannedTarget, nextId, stopped, choice);
     }
 
     /** A fleet without a stopped change. */

@@ -36,12 +36,20 @@ public final class LastGood {
             return state.startedAt().isEmpty()
                     && state.reason().equals(TargetReason.SUPERSEDED.text());
         }
-        return switch (state.status()) {
-            case SUCCEEDED -> false;
-            case FAILED -> true;
-            case PENDING, WAITING_WINDOW, IN_PROGRESS, VERIFYING, SKIPPED, CANCELLED, ROLLED_BACK ->
-                    !TargetRefMatcher.has(RolloutKind.CONFIG, agent, offered)
-                            || (!TargetRefMatcher.isHealthy(agent) && !target.wasUnhealthyBefore());
-        };
+        return target.observations().isSuspect()
+                || switch (state.status()) {
+                    case SUCCEEDED -> false;
+                    case FAILED -> true;
+                    case PENDING,
+                            WAITING_WINDOW,
+                            IN_PROGRESS,
+                            VERIFYING,
+                            SKIPPED,
+                            CANCELLED,
+                            ROLLED_BACK ->
+                            !TargetRefMatcher.has(RolloutKind.CONFIG, agent, offered)
+                                    || (!TargetRefMatcher.isHealthy(agent)
+                                            && !target.wasUnhealthyBefore());
+                };
     }
 }

@@ -155,14 +155,18 @@ public record RolloutView(
         return switch (event) {
             case EngineEvent.Tick _, EngineEvent.ExecutorNeeded _, EngineEvent.ExecutorAnswered _ ->
                     forTick(rollout);
-            case EngineEvent.CheckAnswered _,
-                    EngineEvent.DataFlowJudged _,
+            case EngineEvent.CheckEvent _,
                     EngineEvent.ExecutorFailure _,
                     EngineEvent.RetryPrepared _ ->
                     new Needed(Set.of(), false);
             case EngineEvent.Requested requested ->
                     switch (requested.action()) {
-                        case PAUSE, RESUME, APPROVE, OVERRIDE_FREEZE, ACCEPT_VOLUME_DROP ->
+                        case PAUSE,
+                                RESUME,
+                                APPROVE,
+                                OVERRIDE_FREEZE,
+                                ACCEPT_VOLUME_DROP,
+                                ACCEPT_FINDING ->
                                 new Needed(Set.of(), false);
                         case ABORT -> new Needed(forAbort(rollout), true);
                         case ROLLBACK -> new Needed(forRollback(rollout), true);
@@ -213,7 +217,7 @@ public record RolloutView(
         return new Needed(statuses, false);
     }
 
-    /** Whether each wave's data flow is checked after its health wait. */
+    /** Whether the data flow of changed agents is analyzed. */
     public boolean checksDataFlow() {
         return policy.gates().dataFlow().enabled() && DataFlowNotes.interval(rollout).isPresent();
     }

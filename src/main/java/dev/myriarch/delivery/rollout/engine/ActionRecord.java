@@ -1,11 +1,12 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.decision.CheckTexts;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.FindingTexts;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.lib.base.MyriarchException;
@@ -40,9 +41,16 @@ public final class ActionRecord {
                 details.put("overriddenChecks", new Value.Sequence(checks));
             }
         }
-        if (request.action() == OperatorAction.ACCEPT_VOLUME_DROP) {
-            DataFlowNotes.unacceptedDrop(before)
-                    .ifPresent(drop -> details.put("volumeDrop", Value.of(drop)));
+        if (request.action() == OperatorAction.ACCEPT_VOLUME_DROP
+                || request.action() == OperatorAction.ACCEPT_FINDING) {
+            List<CheckFinding> accepted =
+                    AnalysisSteps.acceptedBy(before, request.action(), request.finding());
+            details.put(
+                    "findings",
+                    Value.ofTexts(accepted.stream().map(each -> each.subject().id()).toList()));
+            details.put(
+                    request.action() == OperatorAction.ACCEPT_FINDING ? "text" : "volumeDrop",
+                    Value.of(FindingTexts.inWave(before, accepted)));
         }
         return event(before.id(), request, true, details, now);
     }
@@ -97,6 +105,7 @@ public final class ActionRecord {
             case RETRY_FAILED -> AuditAction.RETRY_ROLLOUT;
             case OVERRIDE_FREEZE -> AuditAction.OVERRIDE_FREEZE;
             case ACCEPT_VOLUME_DROP -> AuditAction.ACCEPT_VOLUME_DROP;
+            case ACCEPT_FINDING -> AuditAction.ACCEPT_FINDING;
         };
     }
 }

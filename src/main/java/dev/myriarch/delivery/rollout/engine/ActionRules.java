@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.engine;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -10,14 +11,19 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.FindingTexts;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Which actions an operator may take now, and why not the others. */
 public final class ActionRules {
+    private static final Set<OperatorAction> ACCEPTING =
+            Set.of(OperatorAction.ACCEPT_VOLUME_DROP, OperatorAction.ACCEPT_FINDING);
+
     private ActionRules() {}
 
     /**
@@ -39,8 +45,7 @@ public final class ActionRules {
     /** Every action in a stable order, for this person. The view needs no targets. */
     public static List<Allowed> actions(RolloutView view, Person person) {
         return Arrays.stream(OperatorAction.values())
-                .filter(action ->
-                        action != OperatorAction.ACCEPT_VOLUME_DROP || view.checksDataFlow())
+                .filter(action -> !ACCEPTING.contains(action) || view.checksDataFlow())
                 .map(action ->
                         new Allowed(
                                 action,
@@ -75,13 +80,17 @@ public final class ActionRules {
                             : rollback(status, view.rollout().change().kind());
             case RETRY_FAILED -> retry(view, status);
             case OVERRIDE_FREEZE -> overrideFreeze(view, status);
-            case ACCEPT_VOLUME_DROP -> acceptVolumeDrop(view, status);
+            case ACCEPT_VOLUME_DROP, ACCEPT_FINDING -> accept(view.rollout(), action, "");
         };
     }
 
     /** The same with what the operator says. */
     public static Optional<String> refusal(RolloutView view, EngineEvent.Requested request) {
         return refusal(view, request.action(), request.person())
+                .or(() ->
+                        request.action() == OperatorAction.ACCEPT_FINDING
+                                ? accept(view.rollout(), request.action(), request.finding())
+                                : Optional.empty())
                 .or(() ->
                         request.reason().isBlank()
                                 ? whyReason(view, request.action())
@@ -122,21 +131,46 @@ public final class ActionRules {
         if (status != RolloutStatus.PAUSED) {
             return Optional.of("only a paused rollout can be resumed; " + is(status));
         }
-        return DataFlowNotes.unacceptedDrop(view.rollout())
-                .map(drop -> drop + "; accept the volume drop to continue");
+        return Optional.of(DataFlowNotes.pausing(view.rollout()))
+                .filter(open -> !open.isEmpty())
+                .map(open ->
+                        FindingTexts.inWave(view.rollout(), open)
+                                + (open.stream()
+                                                .allMatch(each ->
+                                                        each.subject().code().isVolumeDrop())
+                                        ? "; accept the volume drop to continue"
+                                        : "; accept each finding to continue"));
     }
 
-    private static Optional<String> acceptVolumeDrop(RolloutView view, RolloutStatus status) {
+    /**
+     * @param finding an ID; empty for any
+     */
+    private static Optional<String> accept(Rollout rollout, OperatorAction action, String finding) {
+        RolloutStatus status = rollout.state().status();
         if (!status.isLive()) {
             return Optional.of(over(status));
         }
-        if (DataFlowNotes.acceptance(view.rollout()).isPresent()) {
-            return Optional.of("the volume drop is already accepted");
+        if (status == RolloutStatus.PAUSED
+                && !AnalysisSteps.acceptedBy(rollout, action, finding).isEmpty()) {
+            return Optional.empty();
         }
-        return status == RolloutStatus.PAUSED
-                        && DataFlowNotes.unacceptedDrop(view.rollout()).isPresent()
-                ? Optional.empty()
-                : Optional.of("the rollout is not paused for a volume drop");
+        if (action == OperatorAction.ACCEPT_VOLUME_DROP) {
+            boolean isAccepted =
+                    DataFlowNotes.findings(rollout).stream()
+                            .anyMatch(
+                                    each -> !each.isOpen() && each.subject().code().isVolumeDrop());
+            return Optional.of(
+                    isAccepted
+                            ? "the volume drop is already accepted"
+                            : "the rollout is not paused for a volume drop");
+        }
+        List<String> open =
+                DataFlowNotes.pausing(rollout).stream().map(each -> each.subject().id()).toList();
+        return Optional.of(
+                status != RolloutStatus.PAUSED || open.isEmpty()
+                        ? "the rollout is not paused for a finding that can be accepted"
+                        : "no open finding that can be accepted has this ID; these are open: "
+                                + String.join(", ", open));
     }
 
     private static Optional<String> pause(RolloutStatus status) {

@@ -42,17 +42,17 @@ public final class ForwardPass {
                 draft.update(each, each.target());
             }
         }
-        if (view.checksDataFlow()) {
-            DataFlowSteps.request(draft);
-        }
+        AnalysisSteps.followPause(draft);
         if (draft.status() != RolloutStatus.PAUSED
+                && draft.status() != RolloutStatus.ROLLING_BACK
                 && !stops(draft)
-                && !DataFlowSteps.pauses(draft)) {
+                && !AnalysisSteps.pauses(draft)) {
             WaveSteps.advance(draft);
             if (draft.status() == RolloutStatus.RUNNING) {
                 TargetStarter.start(draft, view, unloaded);
             }
         }
+        AnalysisSteps.request(draft);
         return draft.decision();
     }
 
@@ -103,7 +103,7 @@ public final class ForwardPass {
     }
 
     /** Whether too many agents of a wave failed; then the policy says what happens. */
-    private static boolean stops(RolloutDraft draft) {
+    static boolean stops(RolloutDraft draft) {
         OptionalInt failed = failedWave(draft);
         if (failed.isEmpty()) {
             return false;

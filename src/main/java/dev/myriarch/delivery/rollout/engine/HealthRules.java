@@ -151,6 +151,10 @@ final class HealthRules {
                     TargetReason.RUNNING_DIFFERS,
                     "the running configuration differs from the desired one: " + paths(agent));
         }
+        if (context.checksDataFlow()) {
+            // A round of the analysis ends the target.
+            return Hold.open(Code.CHECK, since);
+        }
         return new Becomes(
                 target.state().ended(TargetStatus.SUCCEEDED, "", "", context.now()),
                 target.observations());

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutChange;
@@ -10,6 +9,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
@@ -56,7 +56,7 @@ public final class OperatorSteps {
             case APPROVE -> approve(draft, request);
             case ROLLBACK -> rollback(draft, view, request);
             case OVERRIDE_FREEZE -> overrideFreeze(draft, request);
-            case ACCEPT_VOLUME_DROP -> acceptVolumeDrop(draft, request);
+            case ACCEPT_VOLUME_DROP, ACCEPT_FINDING -> AnalysisSteps.accept(draft, request);
             case RETRY_FAILED -> {
                 if (!retry(draft, retry, request)) {
                     return Decision.nothing(
@@ -91,21 +91,6 @@ public final class OperatorSteps {
                 Optional.empty(),
                 Optional.empty(),
                 text("freezes are overridden for this rollout", request));
-    }
-
-    /** A rollout that is also paused for failures stays paused: those need their own decision. */
-    private static void acceptVolumeDrop(RolloutDraft draft, Requested request) {
-        draft.annotate(DataFlowNotes.ACCEPTED, decision(request, draft.context().now()));
-        draft.event(
-                "volume_drop_accepted",
-                "warning",
-                Optional.empty(),
-                Optional.empty(),
-                text("the volume drop is accepted for this rollout", request));
-        if (draft.waves().stream().noneMatch(wave -> wave.status() == WaveStatus.FAILED)
-                && !ConfigGate.isHeld(draft.context().rollout())) {
-            draft.set(RolloutStatus.RUNNING, "resumed", "info", "resumed");
-        }
     }
 
     private static String text(String done, Requested request) {
@@ -169,6 +154,7 @@ public final class OperatorSteps {
     private static void approve(RolloutDraft draft, Requested request) {
         draft.change(new RolloutChange.ApproveWave(draft.currentWave(), request.by()));
         CheckSteps.prepare(draft);
+        AnalysisSteps.restart(draft, _ -> false);
         draft.set(
                 RolloutStatus.RUNNING,
                 "approved",
@@ -200,6 +186,8 @@ public final class OperatorSteps {
             return false;
         }
         CheckSteps.reset(draft);
+        AnalysisSteps.restart(
+                draft, each -> each.severity() != CheckFinding.Severity.PAUSE && !again.isEmpty());
         UnprovenWaves.resetAcknowledged(draft);
         draft.change(new RolloutChange.RetryTargets(again, draft.context().now()));
         for (int index = 0; index < draft.waves().size(); index++) {

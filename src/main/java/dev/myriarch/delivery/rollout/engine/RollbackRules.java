@@ -1,12 +1,14 @@
 package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.decision.TargetView;
 import dev.myriarch.delivery.rollout.decision.Verdict;
 import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
 import java.time.Instant;
@@ -39,6 +41,36 @@ public final class RollbackRules {
     public static boolean isLost(RolloutTarget target) {
         return target.state().status() == TargetStatus.FAILED
                 && target.observations().returningSince().isPresent();
+    }
+
+    /**
+     * Offers an agent that has just failed its previous configuration, if the policy says so. Its
+     * target stays failed, so the failure threshold and a retry see it.
+     */
+    static void ofFailed(RolloutDraft draft, TargetView view, RolloutTarget failed) {
+        DecisionContext context = draft.context();
+        RolloutTarget.Refs refs = failed.refs();
+        boolean applies =
+                context.policy().gates().rollbackFailedAgents()
+                        && !context.rollout().keepsConfiguration()
+                        && draft.status() != RolloutStatus.ROLLING_BACK
+                        && !refs.from().isEmpty()
+                        && !refs.from().equals(refs.to());
+        view.agent()
+                .filter(agent ->
+                        applies
+                                && agent.fleet()
+                                        .equals(Optional.of(context.rollout().change().fleet())))
+                .filter(agent -> TargetRefMatcher.is(agent.wanted().desired(), refs.to()))
+                .ifPresent(agent -> {
+                    draft.offer(agent, refs.from());
+                    draft.event(
+                            "target_rolled_back",
+                            "info",
+                            Optional.of(failed.wave()),
+                            Optional.of(failed.agent()),
+                            failed.hostName() + ": offered its previous configuration");
+                });
     }
 
     static Verdict judge(DecisionContext context, RolloutTarget target, AgentView agent) {

@@ -35,7 +35,7 @@ public final class RolloutDecider {
             case EngineEvent.ExecutorFailure failure ->
                     ExecutorFailureSteps.decide(view, failure, at);
             case EngineEvent.CheckAnswered answered -> CheckSteps.decide(view, answered, at);
-            case EngineEvent.DataFlowJudged judged -> DataFlowSteps.decide(view, judged, at);
+            case EngineEvent.Analyzed round -> AnalysisSteps.decide(view, round, at);
         };
     }
 

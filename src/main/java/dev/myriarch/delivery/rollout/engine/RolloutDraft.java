@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.RolloutTarget.State;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
@@ -18,8 +19,6 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.TargetView;
 import dev.myriarch.delivery.rollout.decision.UnloadedTargetSummary;
 import dev.myriarch.delivery.rollout.decision.Verdict;
-import dev.myriarch.delivery.rollout.flow.TargetFlow;
-import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -43,10 +42,11 @@ public final class RolloutDraft {
     private final List<Change> offers = new ArrayList<>();
     private final List<AgentId> pushes = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
-    private final boolean checksDataFlow;
+
     private final List<AgentId> needBaseline = new ArrayList<>();
     private String actor = RolloutEvent.SYSTEM;
     private Value.Mapping annotations;
+    private Optional<Analysis> analysis;
     private RolloutStatus status;
     private int currentWave;
     private Instant wakeAt = Verdict.NEVER;
@@ -56,7 +56,7 @@ public final class RolloutDraft {
     public RolloutDraft(RolloutView view, Instant now) {
         context = new DecisionContext(view, now);
         waves = view.rollout().waves().stream().map(wave -> new WaveDraft(wave, now)).toList();
-        checksDataFlow = view.checksDataFlow();
+        analysis = view.rollout().analysis();
         annotations = view.rollout().annotations();
         status = view.rollout().state().status();
         currentWave = view.rollout().state().currentWave();
@@ -122,9 +122,12 @@ public final class RolloutDraft {
         wave().set(next);
     }
 
-    void setDataFlow(int wave, WaveFlow next, List<TargetFlow> results) {
-        changes.add(new RolloutChange.SetDataFlow(wave, next, results));
-        waves.get(wave).set(next);
+    Optional<Analysis> analysis() {
+        return analysis;
+    }
+
+    void setAnalysis(Analysis next) {
+        analysis = Optional.of(next);
     }
 
     void change(RolloutChange change) {
@@ -177,7 +180,7 @@ public final class RolloutDraft {
         waves.get(before.wave()).move(before, after);
         changes.add(new RolloutChange.UpdateTarget(after));
         statuses.put(after.agent(), state.status());
-        if (checksDataFlow && DataFlowSteps.needsBaseline(context, view, after)) {
+        if (context.checksDataFlow() && AnalysisSteps.needsBaseline(context, view, after)) {
             needBaseline.add(after.agent());
         }
         if (state.status() == TargetStatus.FAILED
@@ -188,6 +191,7 @@ public final class RolloutDraft {
                     Optional.of(before.wave()),
                     Optional.of(before.agent()),
                     before.hostName() + ": " + state.message());
+            RollbackRules.ofFailed(this, view, after);
         }
         if (after.wasUnhealthyBefore() && !before.wasUnhealthyBefore()) {
             event(
@@ -238,6 +242,9 @@ public final class RolloutDraft {
                 status.isLive() && !wakeAt.equals(Verdict.NEVER)
                         ? Optional.of(wakeAt)
                         : Optional.empty();
+        if (!analysis.equals(context.rollout().analysis())) {
+            changes.add(new RolloutChange.SetAnalysis(analysis.orElseThrow()));
+        }
         if (!needBaseline.isEmpty()) {
             changes.add(new RolloutChange.NoteFlowBefore(needBaseline));
         }

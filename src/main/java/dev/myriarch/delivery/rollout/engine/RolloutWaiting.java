@@ -90,7 +90,7 @@ public record RolloutWaiting(
                     holds.isMoving(index)
                             ? Optional.empty()
                             : first(index, holds, targets)
-                                    .or(() -> DataFlowSteps.waiting(wave))
+                                    .or(() -> AnalysisSteps.waiting(context.rollout()))
                                     .or(() -> CheckTexts.waiting(context, index));
             case COMPLETED, FAILED, SKIPPED -> Optional.empty();
         };
@@ -101,6 +101,8 @@ public record RolloutWaiting(
             int wave, TargetHolds holds, Map<AgentId, Waiting> targets) {
         return holds.ofWave(wave).stream()
                 .map(targets::get)
-                .min(Comparator.comparing(each -> each.until().orElse(Instant.MAX)));
+                .min(
+                        Comparator.comparing((Waiting each) -> each.until().orElse(Instant.MAX))
+                                .thenComparing(Waiting::text));
     }
 }

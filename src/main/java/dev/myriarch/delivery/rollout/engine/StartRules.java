@@ -62,6 +62,14 @@ final class StartRules {
         if (givesWay) {
             return new Hold(Code.OTHER_ROLLOUT, since, nextLook(context.now()));
         }
+        if (context.checksDataFlow()
+                && !target.hasSlot()
+                && context.rollout()
+                        .analysis()
+                        .filter(each -> each.release().allows(target.agent(), target.wave()))
+                        .isEmpty()) {
+            return Hold.open(Code.CHECK, since);
+        }
         return context.needsUpdater() ? updater(context, since, target, agent) : READY;
     }
 

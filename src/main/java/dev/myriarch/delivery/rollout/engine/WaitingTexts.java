@@ -88,7 +88,10 @@ final class WaitingTexts {
             case UPDATER_OFFLINE -> "the host's updater is not connected";
             case NO_UPDATER -> "no updater is linked to the collector";
             case WAVE -> "earlier waves have not finished";
-            case CHECK -> "the wave's checks have not passed yet";
+            case CHECK ->
+                    view.target().state().status().isRunning()
+                            ? "checking the data flow with the change"
+                            : "the change is being tried on one host first";
             case OPERATOR -> "the rollout is stopped";
             case OUTDATED -> "Git now has a newer configuration for the agent";
             case LEADER -> "there is no leader";
@@ -126,7 +129,8 @@ final class WaitingTexts {
             case MERGE -> "a reviewer merges it, or closes it, which fails the target";
             case UPDATER_OFFLINE, NO_UPDATER -> "the updater connects, or the target fails";
             case WAVE -> "every agent in those waves finishes";
-            case CHECK -> "they pass, or the wave fails";
+            case CHECK ->
+                    isStarted ? "its next reports decide" : "that host passes the data flow check";
             case OPERATOR -> "an operator resumes, retries, rolls back or aborts";
             case OUTDATED -> "a new rollout replaces this one";
             case LEADER -> "a replica becomes leader, usually within seconds";
@@ -195,8 +199,8 @@ final class WaitingTexts {
                 state.reason(),
                 state.status() == RolloutStatus.FAILED
                         ? "an operator retries, rolls back or aborts"
-                        : DataFlowNotes.unacceptedDrop(rollout).isPresent()
-                                ? "an operator accepts the volume drop, commits a fix or rolls back"
+                        : !DataFlowNotes.pausing(rollout).isEmpty()
+                                ? "an operator accepts each finding, commits a fix or rolls back, or the cause goes away"
                                 : "an operator resumes, retries, rolls back or aborts");
     }
 
@@ -228,7 +232,8 @@ final class WaitingTexts {
                 Code.APPROVAL,
                 Rollout.Wave.label(wave, rollout.waves().get(wave).name())
                         + " is awaiting approval"
-                        + whyApproval(rollout.waves(), wave),
+                        + whyApproval(rollout.waves(), wave)
+                        + DataFlowNotes.whyUnchecked(rollout, wave),
                 since,
                 Optional.empty(),
                 "an operator with the rollouts:operate permission approves it");

@@ -6,12 +6,10 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
-import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** A wave as it is after the steps that were decided so far. Confined to one decision. */
 public final class WaveDraft {
@@ -23,7 +21,7 @@ public final class WaveDraft {
     private int unhealthyBefore;
     private WaveStatus status;
     private List<CheckState> checks;
-    private Optional<WaveFlow> dataFlow;
+
     private Instant startedAt;
 
     public WaveDraft(Rollout.Wave wave, Instant now) {
@@ -35,7 +33,7 @@ public final class WaveDraft {
         unhealthyBefore = wave.counts().unhealthyBefore();
         status = wave.status();
         checks = wave.checks();
-        dataFlow = wave.dataFlow();
+
         startedAt = wave.startedAt().orElse(now);
     }
 
@@ -75,22 +73,9 @@ public final class WaveDraft {
         checks = next;
     }
 
-    Optional<WaveFlow> dataFlow() {
-        return dataFlow;
-    }
-
-    void set(WaveFlow next) {
-        dataFlow = Optional.of(next);
-    }
-
-    /** Whether a succeeded target still needs the result of the data flow check. */
-    boolean awaitsDataFlow() {
-        return dataFlow.filter(flow -> flow.settled() < count(TargetStatus.SUCCEEDED)).isPresent();
-    }
-
-    /** Whether neither a target nor its data flow check is open. */
+    /** Whether no target is open. */
     boolean isSettled() {
-        return open() == 0 && !awaitsDataFlow();
+        return open() == 0;
     }
 
     /** Whether an agent got the change, so that there is something to look at. */

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.CheckState;
+import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
@@ -23,7 +24,10 @@ public final class WaveSteps {
     /** Whether the current wave is over, or nothing stands before its approval any more. */
     static boolean isDue(RolloutDraft draft) {
         WaveDraft wave = draft.wave();
-        boolean isOver = wave.isSettled() && wave.checks().stream().noneMatch(CheckState::isOpen);
+        boolean isOver =
+                wave.isSettled()
+                        && wave.checks().stream().noneMatch(CheckState::isOpen)
+                        && AnalysisSteps.isSettled(draft);
         return !isBusyBefore(draft) && (isOver || (!wave.hasBegun() && !awaitsAgent(draft)));
     }
 
@@ -67,7 +71,7 @@ public final class WaveSteps {
                     run(draft);
                     yield false;
                 }
-                if (!CheckSteps.letPass(draft) || wave.awaitsDataFlow()) {
+                if (!CheckSteps.letPass(draft) || !AnalysisSteps.isSettled(draft)) {
                     run(draft);
                     yield false;
                 }
@@ -76,7 +80,7 @@ public final class WaveSteps {
                 yield next(draft);
             }
             case COMPLETED, SKIPPED -> {
-                if (!wave.isSettled()) {
+                if (!wave.isSettled() || !AnalysisSteps.isSettled(draft)) {
                     run(draft);
                     yield false;
                 }
@@ -113,6 +117,7 @@ public final class WaveSteps {
         }
         draft.set(draft.currentWave(), WaveStatus.RUNNING);
         CheckSteps.prepare(draft);
+        AnalysisSteps.restart(draft, _ -> false);
         event(draft, "wave_started", label(draft) + " started");
         run(draft);
         return false;
@@ -159,7 +164,8 @@ public final class WaveSteps {
                 .or(() ->
                         passed(draft)
                                 .map(wave -> ": " + wave + " requires approval but has no agents"))
-                .orElse("");
+                .orElseGet(() ->
+                        DataFlowNotes.whyUnchecked(draft.context().rollout(), draft.currentWave()));
     }
 
     private static void run(RolloutDraft draft) {

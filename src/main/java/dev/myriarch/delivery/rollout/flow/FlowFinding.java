@@ -2,19 +2,21 @@ package dev.myriarch.delivery.rollout.flow;
 
 import java.util.Locale;
 
-/** What the data flow check found on one agent, worst first. */
+/** An agent's result in the summary of its wave, worst first. */
 public enum FlowFinding {
     EXPORTS_FAIL(Outcome.FAILED),
     QUEUE_STALLED(Outcome.FAILED),
     DATA_REFUSED(Outcome.FAILED),
     REPORTS_STOPPED(Outcome.FAILED),
-    /** It does not fail the target: the sum of the wave decides. */
+    /** It does not fail the target: the findings of the rollout decide. */
     LOWER_VOLUME(Outcome.LOWER_VOLUME),
     FAILING_BEFORE(Outcome.UNPROVEN),
     FAILING_ELSEWHERE(Outcome.UNPROVEN),
     NO_REPORTS(Outcome.UNPROVEN),
     NO_TRAFFIC(Outcome.UNPROVEN),
     FLOWING(Outcome.PASSED);
+
+    public static final String FLOWING_TEXT = "data is flowing";
 
     /** What a finding means for the target. */
     public enum Outcome {

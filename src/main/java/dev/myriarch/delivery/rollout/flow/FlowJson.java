@@ -1,41 +1,44 @@
 package dev.myriarch.delivery.rollout.flow;
 
-import dev.myriarch.delivery.rollout.flow.FlowSnapshot.Component;
-import dev.myriarch.delivery.rollout.flow.FlowSnapshot.ComponentKey;
-import dev.myriarch.delivery.rollout.flow.FlowSnapshot.Kind;
 import dev.myriarch.delivery.rollout.flow.FlowSummary.Comparison;
 import dev.myriarch.delivery.rollout.flow.FlowSummary.Figures;
 import dev.myriarch.delivery.rollout.flow.FlowSummary.Group;
 import dev.myriarch.delivery.rollout.flow.FlowSummary.Volume;
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The stored form of baselines, results and the state of a wave's data flow check. */
+/** The stored form of the results of targets and waves. */
 public final class FlowJson {
     private FlowJson() {}
 
+    /** With the schedule that a replica of release 6ad05f5a reads: it finds a round due. */
     public static Value write(WaveFlow flow) {
         return new Value.Mapping(
                 Map.of(
-                        "nextAt", Value.of(flow.nextAt().toString()),
-                        "observedSince", Value.of(flow.observedSince().toString()),
-                        "settled", Value.of(flow.settled()),
-                        "volumeDrop", Value.of(flow.volumeDrop().orElse("")),
-                        "summary", write(flow.summary())));
+                        "nextAt",
+                        Value.of(Instant.EPOCH.toString()),
+                        "observedSince",
+                        Value.of(Instant.EPOCH.toString()),
+                        "settled",
+                        Value.of(0),
+                        "volumeDrop",
+                        Value.of(flow.volumeDrop().orElse("")),
+                        "summary",
+                        write(flow.summary())));
     }
 
     public static WaveFlow readWave(String json) {
         JsonObject flow = JsonObject.readStored(json, "the data flow of a wave");
         return new WaveFlow(
-                Instant.parse(flow.text("nextAt")),
-                Instant.parse(flow.text("observedSince")),
-                count(flow, "settled"),
                 flow.optionalText("volumeDrop").filter(text -> !text.isEmpty()),
                 summary(flow.object("summary")));
     }
@@ -67,8 +70,8 @@ public final class FlowJson {
                                 new Volume(
                                         each.text("signal"),
                                         each.text("exporter"),
-                                        rate(each, "before"),
-                                        rate(each, "after")))
+                                        each.number("before"),
+                                        each.number("after")))
                         .toList());
     }
 
@@ -107,9 +110,9 @@ public final class FlowJson {
     private static Figures figures(JsonObject figures) {
         return new Figures(
                 count(figures, "agents"),
-                rate(figures, "items"),
-                rate(figures, "lost"),
-                (long) rate(figures, "queue"));
+                figures.number("items"),
+                figures.number("lost"),
+                (long) figures.number("queue"));
     }
 
     private static Value write(Volume volume) {
@@ -121,48 +124,20 @@ public final class FlowJson {
                         "after", Value.of(volume.after())));
     }
 
-    /** A baseline; the errors are left out. */
-    public static Value write(FlowSnapshot snapshot) {
-        return new Value.Mapping(
-                Map.of("components", list(snapshot.components(), FlowJson::write)));
-    }
-
-    public static FlowSnapshot readSnapshot(String json) {
-        JsonObject snapshot = JsonObject.readStored(json, "the data flow before a change");
-        return new FlowSnapshot(
-                snapshot.objects("components").stream()
-                        .map(each ->
-                                new Component(
-                                        key(each),
-                                        rate(each, "items"),
-                                        rate(each, "lost"),
-                                        (long) rate(each, "queue"),
-                                        each.flag("stalled"),
-                                        ""))
-                        .toList());
-    }
-
-    private static Value write(Component component) {
-        return keyed(
-                component.key(),
-                Map.of(
-                        "items", Value.of(component.items()),
-                        "lost", Value.of(component.lost()),
-                        "queue", Value.of(component.queueSize()),
-                        "stalled", Value.of(component.isStalled())));
-    }
-
-    private static Value keyed(ComponentKey key, Map<String, Value> fields) {
+    private static Value keyed(ComponentSignal key, Map<String, Value> fields) {
         Map<String, Value> entries = new HashMap<>(fields);
-        entries.put("kind", Value.of(key.kind().text()));
-        entries.put("id", Value.of(key.id()));
-        entries.put("signal", Value.of(key.signal()));
+        entries.put("kind", Value.of(key.component().kind().text()));
+        entries.put("id", Value.of(key.component().id()));
+        entries.put("signal", Value.of(key.signal().text()));
         return new Value.Mapping(entries);
     }
 
-    private static ComponentKey key(JsonObject object) {
-        return new ComponentKey(
-                Kind.of(object.text("kind")), object.text("id"), object.text("signal"));
+    public static ComponentSignal key(JsonObject object) {
+        return new ComponentSignal(
+                new ComponentRef(
+                        FlowComponentKind.parse(object.text("kind")).orElseThrow(),
+                        object.text("id")),
+                FlowSignal.parse(object.text("signal")).orElseThrow());
     }
 
     private static <T> Value list(List<T> items, Function<T, Value> write) {
@@ -171,13 +146,5 @@ public final class FlowJson {
 
     private static int count(JsonObject object, String key) {
         return (int) object.integer(key, 0, Integer.MAX_VALUE);
-    }
-
-    private static double rate(JsonObject object, String key) {
-        return switch (object.value(key).orElse(Value.ofNull())) {
-            case Value.Decimal(double number) -> number;
-            case Value.Int(BigInteger number) -> number.doubleValue();
-            default -> throw object.invalid(key, "must be a number");
-        };
     }
 }

@@ -1,14 +1,12 @@
 package dev.myriarch.delivery.rollout.flow;
 
-import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
-import dev.myriarch.delivery.rollout.flow.FlowSnapshot.ComponentKey;
-import java.util.Collection;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +18,7 @@ import java.util.stream.Stream;
 public record FlowSummary(List<Group> findings, List<Comparison> components, List<Volume> volumes) {
     public static final FlowSummary EMPTY = new FlowSummary(List.of(), List.of(), List.of());
 
-    static final int MAX_COMPONENTS = 100;
+    private static final int MAX_COMPONENTS = 100;
     private static final int MAX_HOSTS = 5;
 
     public FlowSummary {
@@ -40,39 +38,45 @@ public record FlowSummary(List<Group> findings, List<Comparison> components, Lis
             hosts = List.copyOf(hosts);
         }
 
-        private Group add(Group other, int sign) {
-            Stream<String> names =
-                    sign > 0
-                            ? Stream.concat(hosts.stream(), other.hosts.stream())
-                            : hosts.stream().filter(host -> !other.hosts.contains(host));
-            return new Group(
-                    finding, agents + sign * other.agents, names.limit(MAX_HOSTS).toList(), text);
+        private Group plus(Group other) {
+            List<String> names =
+                    hosts.size() >= MAX_HOSTS
+                            ? hosts
+                            : Stream.concat(hosts.stream(), other.hosts.stream())
+                                    .limit(MAX_HOSTS)
+                                    .toList();
+            return new Group(finding, agents + other.agents, names, text);
         }
     }
 
-    /** One component before and after the change. */
-    public record Comparison(ComponentKey key, Figures before, Figures after) {
-        private Comparison add(Comparison other, int sign) {
-            return new Comparison(
-                    key, before.add(other.before, sign), after.add(other.after, sign));
+    /** One receiver or exporter before and after the change. */
+    public record Comparison(ComponentSignal key, Figures before, Figures after) {
+        private static final Comparator<Comparison> ORDER =
+                Comparator.comparing((Comparison each) -> each.key.signal())
+                        .thenComparing(
+                                each -> each.key.component().kind() == FlowComponentKind.EXPORTER)
+                        .thenComparing(Comparison::key);
+
+        private Comparison plus(Comparison other) {
+            return new Comparison(key, before.plus(other.before), after.plus(other.after));
         }
     }
 
     /** Sums over the agents that reported a component; rates are items per second. */
     public record Figures(int agents, double items, double lost, long queueSize) {
-        static final Figures NONE = new Figures(0, 0, 0, 0);
+        public static final Figures NONE = new Figures(0, 0, 0, 0);
 
-        static Figures of(FlowSnapshot.Component component) {
-            return new Figures(
-                    1, round(component.items()), round(component.lost()), component.queueSize());
+        public Figures {
+            items = round(items);
+            lost = round(lost);
         }
 
-        private Figures add(Figures other, int sign) {
+        private Figures plus(Figures other) {
             return new Figures(
-                    Math.max(0, agents + sign * other.agents),
-                    round(items + sign * other.items),
-                    round(lost + sign * other.lost),
-                    Math.max(0, queueSize + sign * other.queueSize));
+                    agents + other.agents,
+                    items + other.items,
+                    lost + other.lost,
+                    queueSize + other.queueSize);
         }
     }
 
@@ -87,69 +91,55 @@ public record FlowSummary(List<Group> findings, List<Comparison> components, Lis
             after = round(after);
         }
 
-        private List<String> key() {
-            return List.of(signal, exporter);
-        }
-
-        private Volume add(Volume other, int sign) {
-            return new Volume(
-                    signal, exporter, before + sign * other.before, after + sign * other.after);
+        private Volume plus(Volume other) {
+            return new Volume(signal, exporter, before + other.before, after + other.after);
         }
     }
 
-    /** To thousandths, so that a subtraction undoes an addition. */
     private static double round(double rate) {
-        return Math.max(0, Math.rint(rate * 1000) / 1000);
+        return Math.rint(rate * 1000) / 1000;
     }
 
-    public int agents(Outcome outcome) {
+    public int agents(FlowFinding.Outcome outcome) {
         return findings.stream()
                 .filter(group -> group.finding().outcome() == outcome)
                 .mapToInt(Group::agents)
                 .sum();
     }
 
-    FlowSummary plus(FlowSummary other) {
-        return add(other, 1);
-    }
+    /** Adds summaries up. Not thread-safe. */
+    public static final class Sum {
+        private final Map<FlowFinding, Group> findings = new EnumMap<>(FlowFinding.class);
+        private final Map<ComponentSignal, Comparison> components = new HashMap<>();
+        private final Map<List<String>, Volume> volumes = new HashMap<>();
 
-    /** Removes the result of an agent that is judged again after a retry. */
-    FlowSummary minus(FlowSummary other) {
-        return add(other, -1);
-    }
-
-    private FlowSummary add(FlowSummary other, int sign) {
-        return new FlowSummary(
-                merge(findings, other.findings, Group::finding, (a, b) -> a.add(b, sign), sign)
-                        .stream()
-                        .filter(group -> group.agents() > 0)
-                        .sorted(Comparator.comparing(Group::finding))
-                        .toList(),
-                merge(components, other.components, Comparison::key, (a, b) -> a.add(b, sign), sign)
-                        .stream()
-                        .filter(each -> each.before().agents() + each.after().agents() > 0)
-                        .limit(MAX_COMPONENTS)
-                        .sorted(Comparator.comparing(Comparison::key, ComponentKey.ORDER))
-                        .toList(),
-                // The sums of the signals come first, so the limit never removes them.
-                merge(volumes, other.volumes, Volume::key, (a, b) -> a.add(b, sign), sign).stream()
-                        .filter(each -> each.before() + each.after() > 0)
-                        .sorted(
-                                Comparator.comparing(Volume::exporter)
-                                        .thenComparing(Volume::signal))
-                        .limit(MAX_COMPONENTS)
-                        .toList());
-    }
-
-    private static <K, T> Collection<T> merge(
-            List<T> own, List<T> other, Function<T, K> key, BinaryOperator<T> combine, int sign) {
-        Map<K, T> merged = new LinkedHashMap<>();
-        own.forEach(each -> merged.put(key.apply(each), each));
-        for (T each : other) {
-            if (sign > 0 || merged.containsKey(key.apply(each))) {
-                merged.merge(key.apply(each), each, combine);
+        public void add(FlowSummary summary) {
+            summary.findings.forEach(each -> findings.merge(each.finding, each, Group::plus));
+            for (Comparison each : summary.components) {
+                if (components.size() < MAX_COMPONENTS || components.containsKey(each.key)) {
+                    components.merge(each.key, each, Comparison::plus);
+                }
+            }
+            for (Volume each : summary.volumes) {
+                List<String> key = List.of(each.signal, each.exporter);
+                if (each.exporter.isEmpty()
+                        || volumes.size() < MAX_COMPONENTS
+                        || volumes.containsKey(key)) {
+                    volumes.merge(key, each, Volume::plus);
+                }
             }
         }
-        return merged.values();
+
+        public FlowSummary summary() {
+            return new FlowSummary(
+                    List.copyOf(findings.values()),
+                    components.values().stream().sorted(Comparison.ORDER).toList(),
+                    volumes.values().stream()
+                            .filter(each -> each.before + each.after > 0)
+                            .sorted(
+                                    Comparator.comparing(Volume::exporter)
+                                            .thenComparing(Volume::signal))
+                            .toList());
+        }
     }
 }

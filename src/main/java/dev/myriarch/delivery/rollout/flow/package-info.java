@@ -1,6 +1,6 @@
 /**
- * The data flow check of waves: compares what an agent receives and exports before and after a
- * change, and sums the results for a wave. Start with {@link FlowJudge}.
+ * The figures and results of the data flow check, for one target and summed for a wave. Start with
+ * {@link FlowSummary}.
  */
 @NullMarked
 package dev.myriarch.delivery.rollout.flow;

@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.flow.FlowJson;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Row;
@@ -48,7 +49,8 @@ final class RolloutRows {
                         row.optionalInstant("started_at"),
                         row.optionalInstant("finished_at"),
                         row.instant("updated_at")),
-                List.of());
+                List.of(),
+                row.optionalText("analysis").map(AnalysisJson::read));
     }
 
     static Rollout.Wave wave(Row row, TargetCounts counts) {

@@ -7,7 +7,7 @@ final class RolloutSql {
             r.id, r.kind, r.fleet, r.from_ref, r.to_ref, r.origin, r.created_by, r.request_reason,
             r.policy::text AS policy, r.annotations::text AS annotations, r.status,
             r.status_reason, r.current_wave, r.wake_at, r.created_at, r.started_at, r.finished_at,
-            r.updated_at\
+            r.updated_at, r.analysis::text AS analysis\
             """;
 
     private static final String LIVE =
@@ -45,6 +45,11 @@ final class RolloutSql {
 
     static final String ALL_LIVE =
             "SELECT " + COLUMNS + " FROM rollouts r WHERE " + LIVE + " ORDER BY r.created_at, r.id";
+
+    static final String WATCHED =
+            "SELECT "
+                    + COLUMNS
+                    + " FROM rollouts r WHERE r.status = 'completed' AND r.finished_at > ? AND r.analysis IS NOT NULL";
 
     private static final String FILTER =
             """
@@ -122,6 +127,8 @@ final class RolloutSql {
             UPDATE rollout_waves SET acknowledged_failures = ?
             WHERE rollout_id = ? AND wave = ? AND acknowledged_failures = ?
             """;
+
+    static final String SET_ANALYSIS = "UPDATE rollouts SET analysis = ? WHERE id = ?";
 
     static final String SET_CHECKS =
             "UPDATE rollout_waves SET checks = ? WHERE rollout_id = ? AND wave = ?";

@@ -14,6 +14,7 @@ import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Parameters;
 import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -96,6 +97,37 @@ public final class RolloutStorePg implements RolloutStore {
     public List<Rollout> live() {
         return withWaves(
                 database.list(RolloutSql.ALL_LIVE, Jdbc.Binder.NONE, RolloutRows::rollout));
+    }
+
+    @Override
+    public List<Rollout> watched(Instant since) {
+        return withWaves(
+                database.list(
+                        RolloutSql.WATCHED,
+                        parameters -> parameters.instant(since),
+                        RolloutRows::rollout));
+    }
+
+    @Override
+    public ChangedHosts stillChanged(Rollout rollout) {
+        List<ChangedHosts> rows =
+                database.list(
+                        TargetSql.STILL_CHANGED,
+                        parameters ->
+                                parameters
+                                        .uuid(rollout.id().uuid())
+                                        .bool(rollout.change().kind() == RolloutKind.CONFIG),
+                        row ->
+                                new ChangedHosts(
+                                        row.integer("agents"),
+                                        row.integer("failed"),
+                                        List.of(row.text("host_name"))));
+        return rows.isEmpty()
+                ? new ChangedHosts(0, 0, List.of())
+                : new ChangedHosts(
+                        rows.getFirst().agents(),
+                        rows.getFirst().failed(),
+                        rows.stream().flatMap(each -> each.hosts().stream()).toList());
     }
 
     @Override
@@ -271,7 +303,8 @@ public final class RolloutStorePg implements RolloutStore {
                                 each.policy(),
                                 each.annotations(),
                                 each.state(),
-                                waves.getOrDefault(each.id().uuid(), List.of())))
+                                waves.getOrDefault(each.id().uuid(), List.of()),
+                                each.analysis()))
                 .toList();
     }
 

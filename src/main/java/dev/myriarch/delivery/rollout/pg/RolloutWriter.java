@@ -10,6 +10,8 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.decision.Retry;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Parameters;
@@ -178,7 +180,14 @@ final class RolloutWriter {
             case RolloutChange.AcknowledgeFailures acknowledge -> acknowledge(acknowledge);
             case RolloutChange.NoteBefore(int wave) -> CheckSql.noteBefore(jdbc, id, wave);
             case RolloutChange.NoteFlowBefore(List<AgentId> agents) ->
-                    RolloutFlowsPg.noteBefore(jdbc, id, agents, now);
+                    RolloutFlowsPg.noteBaselines(jdbc, id, agents, now);
+            case RolloutChange.SetAnalysis(Analysis analysis) ->
+                    hit(
+                            RolloutSql.SET_ANALYSIS,
+                            parameters ->
+                                    parameters
+                                            .json(StoredText.json(AnalysisJson.write(analysis)))
+                                            .uuid(id.uuid()));
             case RolloutChange.SetDataFlow set -> RolloutFlowsPg.write(jdbc, id, set);
             case RolloutChange.SetChecks(int wave, List<CheckState> checks) ->
                     hit(

@@ -95,6 +95,19 @@ final class TargetSql {
             """
                     .formatted(HAS_FAILED);
 
+    /** A supervisor that has rejected a configuration may have returned to the one before. */
+    static final String STILL_CHANGED =
+            """
+            SELECT t.host_name, count(*) OVER ()::integer AS agents,
+              count(*) FILTER (WHERE t.status = 'failed') OVER ()::integer AS failed
+            FROM rollout_targets t CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a
+            WHERE t.rollout_id = ? AND t.started_at IS NOT NULL AND t.from_ref <> t.to_ref AND CASE WHEN ?
+              THEN t.to_ref IN (a.desired_config_hash, a.remote_config_hash)
+                AND NOT (a.failed_config_hash IS NOT DISTINCT FROM t.to_ref AND a.healthy IS TRUE)
+              ELSE t.status = 'succeeded' OR t.to_ref LIKE '%' || a.version AND t.from_ref NOT LIKE '%' || a.version END
+            ORDER BY t.status <> 'failed', t.wave, t.host_name LIMIT 10
+            """;
+
     static final String COUNT_CHANGES =
             """
             SELECT count(DISTINCT (from_ref, to_ref)) AS total FROM rollout_targets

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.plan;
 
+import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Observations.Before;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -21,15 +22,19 @@ import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.delivery.rollout.plan.WaveAssignment.Availability;
 import dev.myriarch.delivery.rollout.plan.WaveAssignment.Member;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Puts a new rollout together. */
 final class NewRollout {
@@ -60,15 +65,22 @@ final class NewRollout {
                                                                         .offlineGracePeriod(),
                                                                 servedSince,
                                                                 now),
-                                                each.attributes()))
+                                                each.attributes(),
+                                                view.canaries().rank(each.agent().id())))
                                 .toList());
         Map<AgentId, Candidate> byId =
                 members.stream()
                         .collect(Collectors.toMap(each -> each.agent().id(), Function.identity()));
+        OptionalInt unchecked = uncheckedWave(view, goal, assigned);
         List<Rollout.Wave> waves = new ArrayList<>();
         List<RolloutTarget> targets = new ArrayList<>();
         for (int wave = 0; wave < assigned.size(); wave++) {
-            waves.add(wave(goal, wave, assigned.get(wave).isEmpty()));
+            waves.add(
+                    wave(
+                            goal,
+                            wave,
+                            assigned.get(wave).isEmpty(),
+                            unchecked.equals(OptionalInt.of(wave))));
             for (AgentId agent : assigned.get(wave)) {
                 Candidate candidate = byId.get(agent);
                 if (candidate != null) {
@@ -76,6 +88,10 @@ final class NewRollout {
                 }
             }
         }
+        Map<String, Value> annotations =
+                new LinkedHashMap<>(
+                        DistributionMoves.annotate(goal.annotations(), targets).entries());
+        unchecked.ifPresent(wave -> annotations.put(DataFlowNotes.UNCHECKED, Value.of(wave)));
         Rollout rollout =
                 new Rollout(
                         view.nextId(),
@@ -83,7 +99,7 @@ final class NewRollout {
                                 view.kind(), view.fleet(), from(view, goal, targets), goal.to()),
                         new Rollout.Request(goal.origin(), goal.by(), goal.reason(), now),
                         PolicyJson.write(goal.policy()),
-                        DistributionMoves.annotate(goal.annotations(), targets),
+                        new Value.Mapping(annotations),
                         Rollout.State.created(now),
                         waves);
         return new Change.Create(rollout, targets);
@@ -99,11 +115,26 @@ final class NewRollout {
         return versions.size() == 1 ? versions.getFirst() : "";
     }
 
-    private static Rollout.Wave wave(Goal goal, int index, boolean isEmpty) {
+    /**
+     * The wave that needs an approval because the change removes the data flow check: the one after
+     * the canary, or the only one.
+     */
+    private static OptionalInt uncheckedWave(FleetView view, Goal goal, List<List<AgentId>> waves) {
+        boolean losesCheck =
+                view.canaries().losesTelemetry()
+                        && DataFlowNotes.interval(goal.annotations()).isEmpty()
+                        && RolloutPurpose.of(goal.annotations()) == RolloutPurpose.CHANGE;
+        return IntStream.range(0, waves.size())
+                .filter(wave -> losesCheck && !waves.get(wave).isEmpty())
+                .limit(2)
+                .max();
+    }
+
+    private static Rollout.Wave wave(Goal goal, int index, boolean isEmpty, boolean isUnchecked) {
         var declared = goal.policy().waves().get(index);
         return Rollout.Wave.planned(
                 declared.name(),
-                declared.requireApproval(),
+                declared.requireApproval() || isUnchecked,
                 isEmpty ? WaveStatus.SKIPPED : WaveStatus.PENDING);
     }
 
@@ -158,7 +189,9 @@ final class NewRollout {
                 && candidate
                         .latest()
                         .map(LatestTarget::target)
-                        .filter(target -> target.state().status() == TargetStatus.FAILED)
+                        .filter(target ->
+                                target.state().status() == TargetStatus.FAILED
+                                        || target.observations().isSuspect())
                         .filter(target ->
                                 TargetRefMatcher.is(agent.wanted().desired(), target.refs().to()))
                         .isPresent();

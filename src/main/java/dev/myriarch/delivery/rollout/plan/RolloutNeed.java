@@ -46,7 +46,7 @@ enum RolloutNeed {
     }
 
     private static RolloutNeed after(RolloutKind kind, AgentView agent, LatestTarget latest) {
-        if (hasLostIt(kind, latest)) {
+        if (hasLostIt(kind, latest) && !wasRolledBack(agent, latest)) {
             return ROLL_OUT;
         }
         return switch (latest.target().state().status()) {
@@ -68,6 +68,14 @@ enum RolloutNeed {
                 && latest.status() == RolloutStatus.COMPLETED
                 && (latest.target().state().status() == TargetStatus.FAILED
                         || latest.target().wasUnhealthyBefore());
+    }
+
+    /**
+     * The policy has given the failed agent its previous configuration; a retry or a fix changes
+     * that.
+     */
+    private static boolean wasRolledBack(AgentView agent, LatestTarget latest) {
+        return TargetRefMatcher.is(agent.wanted().desired(), latest.target().refs().from());
     }
 
     /** On purpose, by an operator or the failure policy. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Puts the agents of a new rollout into its waves. Which agents go first differs from rollout to
  * rollout, so that it is not always the same host that takes the risk, and is the same whoever
  * computes it. Agents that await a fix come before all others: they need the change most, and a fix
- * that does not help then breaks no further host.
+ * that does not help then breaks no further host. Next come agents with traffic through the change.
  */
 public final class WaveAssignment {
     private WaveAssignment() {}
@@ -69,9 +69,10 @@ public final class WaveAssignment {
 
     /**
      * @param attributes its attribute view
+     * @param rank lower ones are better canaries, by their traffic
      */
     public record Member(
-            AgentId agent, Availability availability, Map<String, String> attributes) {}
+            AgentId agent, Availability availability, Map<String, String> attributes, int rank) {}
 
     /**
      * Each wave takes from the agents that the waves before it left: one with a selector all that
@@ -143,6 +144,7 @@ public final class WaveAssignment {
                 .sorted(
                         Comparator.comparing((Place place) ->
                                         place.member().availability() != Availability.AWAITING_FIX)
+                                .thenComparing(place -> place.member().rank())
                                 .thenComparing(Place::digest, Arrays::compareUnsigned))
                 .forEach(place -> ordered.put(place.member().agent(), place.member()));
         return ordered;

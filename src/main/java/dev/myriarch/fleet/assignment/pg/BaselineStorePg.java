@@ -55,8 +55,8 @@ public final class BaselineStorePg implements BaselineStore {
                 WHEN r.status IN ('paused', 'superseded') THEN CASE WHEN COALESCE(
                     (SELECT true FROM rollout_waves w WHERE w.rollout_id = r.id AND w.status = 'failed' LIMIT 1),
                     (SELECT true FROM rollout_waves w JOIN rollouts own ON own.id = w.rollout_id
-                      WHERE w.rollout_id = r.id AND w.data_flow ->> 'volumeDrop' <> ''
-                        AND own.annotations -> 'volumeDropAccepted' IS NULL LIMIT 1),
+                      WHERE w.rollout_id = r.id AND COALESCE((own.analysis -> 'pauses')::boolean,
+                        w.data_flow ->> 'volumeDrop' <> '' AND own.annotations -> 'volumeDropAccepted' IS NULL) LIMIT 1),
                     (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id
                       AND (t.status IN ('failed', 'rolled_back') OR t.reason = 'rollback'
                         OR t.reason = 'unhealthy_before' AND r.status = 'paused') LIMIT 1))

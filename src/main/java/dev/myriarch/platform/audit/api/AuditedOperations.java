@@ -47,6 +47,7 @@ final class AuditedOperations {
                     entry(Operation.ROLLBACK_ROLLOUT, AuditAction.ROLL_BACK_ROLLOUT),
                     entry(Operation.RETRY_FAILED_ROLLOUT_TARGETS, AuditAction.RETRY_ROLLOUT),
                     entry(Operation.ACCEPT_ROLLOUT_VOLUME_DROP, AuditAction.ACCEPT_VOLUME_DROP),
+                    entry(Operation.ACCEPT_ROLLOUT_FINDING, AuditAction.ACCEPT_FINDING),
                     entry(Operation.OVERRIDE_ROLLOUT_FREEZE, AuditAction.OVERRIDE_FREEZE),
                     entry(Operation.REFRESH_RELEASES, AuditAction.REFRESH_RELEASES),
                     entry(Operation.ACKNOWLEDGE_RELEASE, AuditAction.ACKNOWLEDGE_RELEASE),

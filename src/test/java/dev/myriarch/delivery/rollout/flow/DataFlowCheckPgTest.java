@@ -16,7 +16,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.Forecast;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.decision.Effect;
@@ -41,6 +44,9 @@ final class DataFlowCheckPgTest {
     private static final Duration STEP = Duration.ofSeconds(10);
     private static final Duration HEALTH_WAIT = Duration.ofSeconds(60);
 
+    /** With the step in which the agent applies the change. */
+    private static final Duration THREE_REPORTS = Duration.ofSeconds(90).plus(STEP);
+
     private static ReportingFleet healthy(String more) {
         return new ReportingFleet(3, WAVES + more, ON, HEALTHY);
     }
@@ -56,18 +62,25 @@ final class DataFlowCheckPgTest {
     }
 
     @Test
-    void aGoodChangeAddsNoTimeAndAnIdleFleetTwoIntervals() {
+    void aGoodChangeAndAnIdleFleetTakeThreeReportsForEachWave() {
         try (ReportingFleet fleet = healthy("");
                 ReportingFleet idle = new ReportingFleet(2, WAVES, ON, IDLE)) {
             Rollout good = fleet.rollOut("next", HEALTHY);
             assertThat(good.state().status()).isEqualTo(COMPLETED);
-            assertThat(good.waves()).allMatch(wave -> duration(wave).equals(HEALTH_WAIT));
+            assertThat(good.waves())
+                    .allSatisfy(wave ->
+                            assertThat(duration(wave)).isBetween(HEALTH_WAIT, THREE_REPORTS));
+            assertThat(good.analysis().orElseThrow().result()).isEqualTo(CheckResult.PASSED);
             assertThat(fleet.started()).containsExactly("succeeded", "succeeded", "succeeded");
 
             Rollout unproven = idle.rollOut("next", IDLE);
             assertThat(unproven.state().status()).isEqualTo(COMPLETED);
             assertThat(unproven.waves())
-                    .allMatch(wave -> duration(wave).equals(HEALTH_WAIT.plusSeconds(60)));
+                    .allSatisfy(wave ->
+                            assertThat(duration(wave)).isBetween(HEALTH_WAIT, THREE_REPORTS));
+            assertThat(unproven.analysis().orElseThrow().unproven())
+                    .containsExactly(
+                            "pipeline logs to otlp_http/gateway: no data went through what changed");
             assertThat(idle.started()).containsExactly("succeeded unproven", "succeeded unproven");
         }
     }
@@ -165,7 +178,7 @@ final class DataFlowCheckPgTest {
             assertThat(paused.state().status()).isEqualTo(PAUSED);
             assertThat(paused.state().reason())
                     .startsWith(
-                            "in wave 1 (\"canary\"), logs fell by 90 %, from 100 to 10 a second");
+                            "in wave 1 (\"canary\"), otlp: logs fell by 90 %, from 100 to 10 a second");
             assertThatThrownBy(() -> fleet.act(OperatorAction.RESUME))
                     .hasMessageContaining("accept the volume drop");
             fleet.step(STEP);
@@ -187,8 +200,9 @@ final class DataFlowCheckPgTest {
                                             "SELECT details ->> 'volumeDrop' AS drop FROM audit_events WHERE action = 'rollout.accept_volume_drop'",
                                             Jdbc.Binder.NONE,
                                             row -> row.text("drop")))
-                    .containsExactly(
-                            "in wave 1 (\"canary\"), logs fell by 90 %, from 100 to 10 a second");
+                    .singleElement()
+                    .asString()
+                    .contains("logs fell by 90 %, from 100 to 10 a second");
         }
     }
 
@@ -222,15 +236,15 @@ final class DataFlowCheckPgTest {
     }
 
     @Test
-    void aSingleLongWaveIsStoppedEarly() {
-        try (ReportingFleet fleet = new ReportingFleet(6, "maxConcurrent: 1", ON, HEALTHY)) {
+    void aSingleWaveIsTriedOnOneHostFirst() {
+        try (ReportingFleet fleet = new ReportingFleet(6, "{}", ON, HEALTHY)) {
             assertThat(fleet.rollOut("bad", UNAUTHORIZED).state().status()).isEqualTo(PAUSED);
-            assertThat(fleet.started()).hasSize(2);
+            assertThat(fleet.started()).hasSize(1);
         }
     }
 
     @Test
-    void anOutageOfTheBackendIsNotBlamedInTheFirstOrTheLastWave() {
+    void anOutageOfTheBackendFailsNoTargetAndAPauseForItEndsWithIt() {
         for (int wave = 0; wave < 2; wave++) {
             try (ReportingFleet fleet = healthy("")) {
                 fleet.commit("next", ON);
@@ -240,10 +254,16 @@ final class DataFlowCheckPgTest {
                 fleet.step(Duration.ofSeconds(30));
                 fleet.rates = _ -> UNAUTHORIZED;
 
-                Rollout end = fleet.runUntilStopped();
+                Rollout during = fleet.runUntilStopped();
 
-                assertThat(end.state().status()).isEqualTo(COMPLETED);
-                assertThat(findings(end, wave)).containsExactly(FlowFinding.FAILING_ELSEWHERE);
+                assertThat(during.state().status()).isEqualTo(PAUSED);
+                assertThat(during.state().reason()).contains("no unchanged agent is left");
+                assertThat(during.counts().of(TargetStatus.FAILED)).isZero();
+
+                fleet.rates = _ -> HEALTHY;
+                fleet.runFor(Duration.ofMinutes(6));
+
+                assertThat(fleet.rollout().state().status()).isEqualTo(COMPLETED);
             }
         }
     }
@@ -254,7 +274,7 @@ final class DataFlowCheckPgTest {
             fleet.commit("next", ON);
             fleet.step(STEP);
             fleet.step(STEP);
-            assertThat(fleet.rollout().waves().getFirst().awaitsDataFlow()).isTrue();
+            assertThat(fleet.started()).containsExactly("verifying");
             fleet.isServerUp = false;
             fleet.step(Duration.ofMinutes(5));
             fleet.isServerUp = true;
@@ -298,7 +318,7 @@ final class DataFlowCheckPgTest {
 
     @Test
     void aWaveOfThousandsIsJudgedInLimitedRounds() {
-        int agents = FlowRound.MAX_TARGETS + 100;
+        int agents = 2_100;
         try (FleetInDatabase fleet = new FleetInDatabase("")) {
             fleet.activate(
                     "r1",
@@ -311,29 +331,25 @@ final class DataFlowCheckPgTest {
             RolloutRunner runner = fleet.replica();
             runner.plan();
             runner.tick();
-            FleetInDatabase.letApply(fleet.database(), agents);
-            runner.tick();
-            Rollout waiting = fleet.rollout();
-            assertThat(waiting.counts().of(TargetStatus.SUCCEEDED)).isEqualTo(agents);
-
+            RolloutId id = fleet.rollout().id();
+            AnalysisRounds rounds = FleetInDatabase.analysis(fleet.database(), fleet.clock());
             List<Integer> judged = new ArrayList<>();
-            for (int step = 0; step < 15 && !fleet.rollouts().live().isEmpty(); step++) {
-                for (Effect.JudgeDataFlow round : fleet.takeRounds()) {
-                    ReportingFleet.rounds(fleet)
-                            .run(round)
+            for (int step = 0; step < 40 && !fleet.rollouts().live().isEmpty(); step++) {
+                for (Effect.AskCheck round : fleet.takeRounds()) {
+                    ReportingFleet.run(rounds, round)
                             .ifPresent(result -> {
-                                judged.add(result.results().size());
-                                runner.answered(round.rollout(), result);
+                                judged.add(result.targets().size());
+                                runner.answered(id, result);
                             });
                 }
+                runner.tick();
+                FleetInDatabase.letApply(fleet.database(), agents);
                 fleet.clock().advance(STEP);
                 runner.tick();
             }
 
-            assertThat(judged)
-                    .filteredOn(size -> size > 0)
-                    .containsExactly(FlowRound.MAX_TARGETS, 100);
-            Rollout end = fleet.rollouts().find(waiting.id()).orElseThrow();
+            assertThat(judged).filteredOn(size -> size > 0).containsExactly(1, 2_000, 99);
+            Rollout end = fleet.rollouts().find(id).orElseThrow();
             assertThat(end.state().status()).isEqualTo(COMPLETED);
             assertThat(
                             end.waves()

@@ -7,15 +7,13 @@ import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.controller.DataFlowRounds;
+import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
-import dev.myriarch.delivery.rollout.pg.RolloutFlowsPg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.dataflow.AgentReport;
-import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.dataflow.pg.ReportWriterPg;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -24,16 +22,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
  * A fleet on a real database whose collectors apply each offer, restart, and report their data flow
- * every 30 seconds. A change is the name of an exporter, and the test says what rates follow from
- * it.
+ * every 30 seconds. A change is the name of a backend, and the test says what rates follow from it.
  */
 final class ReportingFleet implements AutoCloseable {
     static final String ON = "selfTelemetry: {enabled: true}";
@@ -47,6 +46,11 @@ final class ReportingFleet implements AutoCloseable {
 
     Function<String, Rates> rates = _ -> Rates.HEALTHY;
 
+    /** Rates of single hosts, by their number, whatever they run. */
+    final Map<Integer, Rates> ownRates = new HashMap<>();
+
+    private final AnalysisRounds watch =
+            FleetInDatabase.analysis(database.database(), database.clock());
     private final String policy;
     private final Map<Integer, Host> hosts = new TreeMap<>();
     private int revision;
@@ -73,8 +77,8 @@ final class ReportingFleet implements AutoCloseable {
         String config =
                 """
                 receivers: {otlp: {protocols: {http: {}}}}
-                exporters: {debug/%1$s: {}}
-                service: {pipelines: {logs: {receivers: [otlp], exporters: [debug/%1$s]}}}
+                exporters: {otlp_http/gateway: {endpoint: "https://%1$s.backend.test"}}
+                service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
                 """
                         .formatted(change);
         database.activate(
@@ -108,7 +112,7 @@ final class ReportingFleet implements AutoCloseable {
         Instant now = database.clock().instant();
         List<AgentReport> reports = new ArrayList<>();
         hosts.forEach((number, host) -> {
-            Rates current = rates.apply(host.change());
+            Rates current = ownRates.getOrDefault(number, rates.apply(host.change()));
             boolean isDue = !host.collector().reportedAt().plus(INTERVAL).isAfter(now);
             if (isDue && host.reports() && isServerUp && !current.equals(Rates.SILENT)) {
                 reports.add(
@@ -131,10 +135,23 @@ final class ReportingFleet implements AutoCloseable {
     private void lead() {
         database.run();
         database.rollouts().live().forEach(live -> latest = Optional.of(live.id()));
-        for (Effect.JudgeDataFlow round : database.takeRounds()) {
+        List<Effect.AskCheck> due = new ArrayList<>(database.takeRounds());
+        due.addAll(watch.watches());
+        for (Effect.AskCheck round : due) {
             RolloutRunner replica = database.replica();
-            rounds(database)
-                    .run(round)
+            boolean isLive =
+                    database.rollouts()
+                            .find(round.rollout())
+                            .orElseThrow()
+                            .state()
+                            .status()
+                            .isLive();
+            run(
+                            isLive
+                                    ? FleetInDatabase.analysis(
+                                            database.database(), database.clock())
+                                    : watch,
+                            round)
                     .ifPresent(result -> {
                         replica.answered(round.rollout(), result);
                         replica.answered(round.rollout(), result);
@@ -143,13 +160,13 @@ final class ReportingFleet implements AutoCloseable {
         database.run();
     }
 
-    static DataFlowRounds rounds(FleetInDatabase fleet) {
-        return new DataFlowRounds(
-                fleet.rollouts(),
-                new RolloutFlowsPg(fleet.database()),
-                new FlowStorePg(fleet.database()),
-                new RenderedConfigStorePg(fleet.database())::find,
-                fleet.clock());
+    static Optional<EngineEvent.Analyzed> run(AnalysisRounds rounds, Effect.AskCheck round) {
+        try {
+            return rounds.run(round);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(e);
+        }
     }
 
     private void apply(int number) {
@@ -162,7 +179,7 @@ final class ReportingFleet implements AutoCloseable {
                                     .find(desired)
                                     .orElseThrow(),
                             StandardCharsets.UTF_8);
-            String change = text.replaceFirst("(?s).*?debug/(\\w+).*", "$1");
+            String change = text.replaceFirst("(?s).*?https://(\\w+)\\.backend.*", "$1");
             hosts.put(
                     number,
                     new Host(
@@ -198,12 +215,27 @@ final class ReportingFleet implements AutoCloseable {
                 .toList();
     }
 
+    /** The change that a host runs. */
+    String runs(int number) {
+        return Objects.requireNonNull(hosts.get(number)).change();
+    }
+
+    void runFor(Duration time) {
+        for (long step = 0; step < time.dividedBy(STEP); step++) {
+            step(STEP);
+        }
+    }
+
     void act(OperatorAction action) {
+        act(action, "");
+    }
+
+    void act(OperatorAction action, String finding) {
         database.replica()
                 .act(
                         rollout().id(),
                         new EngineEvent.Requested(
-                                action, new Person("user:1", Optional.empty()), ""),
+                                action, new Person("user:1", Optional.empty()), "", finding),
                         ActionPrecondition.NONE);
     }
 

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.revert.FleetRestarts;
 import dev.myriarch.delivery.revert.FleetReverts;
 import dev.myriarch.delivery.revert.RevertPlan;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -16,6 +17,7 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.testing.AgentReports;
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,8 +38,9 @@ final class RevertDataFlowPgTest {
 
     @Test
     void revertMayLowerTheVolumeAgain() {
-        assertThat(fleet.rollOut("noisy", Rates.sending(500)).state().status())
-                .isEqualTo(RolloutStatus.COMPLETED);
+        fleet.rollOut("noisy", Rates.sending(500));
+        fleet.act(OperatorAction.ACCEPT_FINDING, "volume_rose:receiver:otlp:logs");
+        assertThat(fleet.runUntilStopped().state().status()).isEqualTo(RolloutStatus.COMPLETED);
 
         assertThat(expedite().state().status()).isEqualTo(RolloutStatus.COMPLETED);
         assertThat(fleet.started()).containsExactly("succeeded", "succeeded");
@@ -45,8 +48,8 @@ final class RevertDataFlowPgTest {
 
     @Test
     void expeditedRevertStopsWhenItsCanaryLosesData() {
-        fleet.rollOut("next", Rates.HEALTHY);
-        fleet.rates = change -> change.equals("good") ? Rates.UNAUTHORIZED : Rates.HEALTHY;
+        fleet.rollOut("next", Rates.sending(10));
+        fleet.rates = change -> change.equals("good") ? Rates.UNAUTHORIZED : Rates.sending(10);
 
         assertThat(expedite().state().status()).isEqualTo(RolloutStatus.PAUSED);
         assertThat(fleet.started()).containsExactly("failed data_flow");
@@ -65,8 +68,8 @@ final class RevertDataFlowPgTest {
                         active().fleet("f").orElseThrow(),
                         "user:1",
                         "new key");
-        database.run();
-        assertThat(agents.takeRestart(canary, now)).isTrue();
+        fleet.step(Duration.ofSeconds(10));
+        assertThat(agents.takeRestart(canary, database.clock().instant())).isTrue();
         fleet.rates = change -> change.equals("wrong key") ? Rates.UNAUTHORIZED : Rates.sending(10);
         fleet.restart(1, "wrong key");
 

@@ -3,17 +3,15 @@ package dev.myriarch.delivery.rollout.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.executor.VersionLab;
+import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.controller.DataFlowRounds;
+import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
-import dev.myriarch.delivery.rollout.pg.RolloutFlowsPg;
 import dev.myriarch.fleet.dataflow.AgentReport;
-import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.dataflow.pg.ReportWriterPg;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,11 +26,19 @@ final class VersionDataFlowPgTest {
                     "0.149.1",
                     "{executor: manual}\n" + ReportingFleet.ON,
                     "{healthWait: 30s}",
-                    "");
+                    "",
+"""
+receivers: {otlp: {protocols: {http: {}}}}
+exporters: {otlp_http/gateway: {endpoint: "https://backend.test"}}
+service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
+""");
             lab.report(1, "0.149.0");
             FakeCollector old = new FakeCollector(lab.clock().instant());
-            report(lab, old, Rates.HEALTHY);
+            for (int report = 0; report < 3; report++) {
+                report(lab, old, Rates.HEALTHY);
+            }
             lab.run();
+            analyze(lab);
             lab.awaitStates("host-1 in_progress");
             report(lab, old, Rates.HEALTHY);
             report(lab, old, Rates.HEALTHY);
@@ -40,26 +46,26 @@ final class VersionDataFlowPgTest {
             FakeCollector updated = new FakeCollector(lab.clock().instant());
             lab.report(1, "0.149.1");
             lab.awaitStates("host-1 verifying");
-            DataFlowRounds rounds =
-                    new DataFlowRounds(
-                            lab.rollouts(),
-                            new RolloutFlowsPg(lab.database()),
-                            new FlowStorePg(lab.database()),
-                            _ -> Optional.empty(),
-                            lab.clock());
+
             for (int interval = 0; interval < 3; interval++) {
                 report(lab, updated, Rates.sending(5));
                 lab.run();
-                lab.takeRound()
-                        .flatMap(rounds::run)
-                        .ifPresent(result ->
-                                lab.leader().runner().answered(lab.rollout().id(), result));
+                analyze(lab);
             }
-            lab.run();
 
             assertThat(lab.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
             assertThat(lab.rollout().state().reason()).contains("logs fell by 95 %");
         }
+    }
+
+    private static void analyze(VersionLab lab) {
+        AnalysisRounds rounds = FleetInDatabase.analysis(lab.database(), lab.clock());
+        for (var round = lab.takeRound(); round.isPresent(); round = lab.takeRound()) {
+            ReportingFleet.run(rounds, round.get())
+                    .ifPresent(
+                            result -> lab.leader().runner().answered(lab.rollout().id(), result));
+        }
+        lab.run();
     }
 
     private static void report(VersionLab lab, FakeCollector collector, Rates rates) {

@@ -297,7 +297,8 @@ class RolloutStorePgTest {
                         Optional.of(NOW),
                         Optional.of(NOW),
                         Optional.of(
-                                new Deferral(Waiting.Code.MERGE, "why", NOW, NOW.plusSeconds(30))));
+                                new Deferral(Waiting.Code.MERGE, "why", NOW, NOW.plusSeconds(30))),
+                        true);
 
         assertThat(write(new RolloutChange.UpdateTarget(read.with(read.state(), seen)))).isTrue();
 

@@ -51,7 +51,8 @@ class WaveAssignmentTest {
                                         isLast(each)
                                                 ? Availability.HEALTHY
                                                 : Availability.UNHEALTHY,
-                                        each.attributes()))
+                                        each.attributes(),
+                                        0))
                         .toList();
         assertThat(WaveAssignment.assign(ID, List.of(number(1), share(100)), members).getFirst())
                 .containsExactly(members.getLast().agent());
@@ -123,7 +124,8 @@ class WaveAssignmentTest {
                     new Member(
                             new AgentId(new UUID(7, number)),
                             Availability.HEALTHY,
-                            Map.of("site.type", number < 3 ? "lab" : "edge")));
+                            Map.of("site.type", number < 3 ? "lab" : "edge"),
+                            0));
         }
         return members;
     }

@@ -527,7 +527,8 @@ enum PlantedMistake implements Mind {
                 real.waitingSince(),
                 real.returningSince(),
                 real.asked(),
-                real.deferral());
+                real.deferral(),
+                real.isSuspect());
     }
 
     private static TargetCounts plus(TargetCounts real, TargetStatus status, int targets) {

@@ -484,10 +484,7 @@ final class VersionRun {
                         outsider.cancel(cancel);
                     }
                 }
-                case Effect.Notify _,
-                        Effect.PushConfig _,
-                        Effect.AskCheck _,
-                        Effect.JudgeDataFlow _ -> {}
+                case Effect.Notify _, Effect.PushConfig _, Effect.AskCheck _ -> {}
             }
         }
     }

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.rollout.flow;
+package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.lib.base.Ellipsis;
 import java.util.Map;

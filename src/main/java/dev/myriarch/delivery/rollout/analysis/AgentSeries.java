@@ -1,0 +1,181 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.flow.FlowSummary;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.ComponentFigures;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.DroppingRule;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.FlowHistory;
+import dev.myriarch.fleet.dataflow.FlowSample;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The samples of one agent, indexed by component. Immutable. */
+final class AgentSeries {
+    static final AgentSeries NONE = new AgentSeries(List.of());
+
+    /** An exporter sends this many requests at once by default; they count as queued. */
+    static final int REQUESTS_IN_FLIGHT = 10;
+
+    private final List<FlowSample> samples;
+    private final Map<ComponentSignal, @Nullable ComponentFigures[]> columns = new HashMap<>();
+
+    /**
+     * @param samples oldest first
+     */
+    AgentSeries(List<FlowSample> samples) {
+        this.samples = samples;
+        for (int index = 0; index < samples.size(); index++) {
+            for (var entry : samples.get(index).figures().components().entrySet()) {
+                columns.computeIfAbsent(entry.getKey(), _ -> new ComponentFigures[samples.size()])[
+                                index] =
+                        entry.getValue();
+            }
+        }
+    }
+
+    static AgentSeries ofLastProcess(@Nullable AgentFlow flow) {
+        return flow == null ? NONE : new AgentSeries(FlowHistory.lastProcess(flow.samples()));
+    }
+
+    List<FlowSample> samples() {
+        return samples;
+    }
+
+    boolean isEmpty() {
+        return samples.isEmpty();
+    }
+
+    /** Its receivers and exporters, in their order. */
+    List<ComponentSignal> endpoints() {
+        return columns.keySet().stream()
+                .filter(key ->
+                        key.component().kind() == FlowComponentKind.RECEIVER
+                                || key.component().kind() == FlowComponentKind.EXPORTER)
+                .sorted()
+                .toList();
+    }
+
+    /** Whether items ever reached one of the components. */
+    boolean hasTraffic(Collection<ComponentSignal> keys) {
+        return any(keys, each -> items(each) > 0 || each.queueSize() > 0);
+    }
+
+    boolean hasDelivered(Collection<ComponentSignal> keys) {
+        return any(keys, each -> each.accepted() > 0 || each.sent() > 0);
+    }
+
+    private boolean any(Collection<ComponentSignal> keys, Predicate<ComponentFigures> test) {
+        for (ComponentSignal key : keys) {
+            for (int index = samples.size() - 1; index >= 0 && columns.containsKey(key); index--) {
+                if (test.test(figures(columns.get(key), index))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** The mean rates of one component over the latest samples, with its latest queue. */
+    FlowSummary.Figures recent(ComponentSignal key, long millis) {
+        @Nullable ComponentFigures[] column = columns.get(key);
+        double items = 0;
+        double lost = 0;
+        long covered = 0;
+        for (int index = samples.size() - 1; index >= 0 && covered < millis; index--) {
+            ComponentFigures each = figures(column, index);
+            long span = samples.get(index).span().toMillis();
+            items += (each.accepted() + each.sent()) * span;
+            lost += each.lost() * span;
+            covered += span;
+        }
+        return column == null || covered == 0
+                ? FlowSummary.Figures.NONE
+                : new FlowSummary.Figures(
+                        1,
+                        items / covered,
+                        lost / covered,
+                        (long) figures(column, samples.size() - 1).queueSize());
+    }
+
+    /**
+     * Output per input leaves out the samples in which the queue filled or drained: those say when
+     * items were sent, and not how many the processors let through.
+     */
+    Series series(SeriesKey metric) {
+        ComponentFigures[] own = sum(metric.keys());
+        ComponentFigures[] input = sum(metric.per());
+        List<Series.Point> points = new ArrayList<>(samples.size());
+        for (int index = 0; index < samples.size(); index++) {
+            FlowSample sample = samples.get(index);
+            long from = sample.from().toEpochMilli();
+            long to = sample.to().toEpochMilli();
+            double seconds = (to - from) / 1000.0;
+            double amount = value(metric.field(), sample, own[index]) * seconds;
+            if (metric.field() == SeriesKey.Field.LOSS) {
+                boolean isIdle = amount == 0 && items(own[index]) == 0;
+                points.add(new Series.Point(from, to, amount, isIdle ? 0 : seconds));
+            } else if (metric.per().isEmpty()) {
+                points.add(new Series.Point(from, to, amount, seconds));
+            } else if (isSteady(index == 0 ? ComponentFigures.ZERO : own[index - 1], own[index])) {
+                points.add(new Series.Point(from, to, amount, input[index].accepted() * seconds));
+            }
+        }
+        return new Series(points);
+    }
+
+    private static boolean isSteady(ComponentFigures earlier, ComponentFigures later) {
+        return Math.abs(later.queueSize() - earlier.queueSize()) <= REQUESTS_IN_FLIGHT
+                && !(earlier.queueSize() > 1 && earlier.sent() == 0)
+                && !(later.queueSize() > 1 && later.sent() == 0);
+    }
+
+    private static double value(
+            SeriesKey.Field field, FlowSample sample, ComponentFigures figures) {
+        return switch (field) {
+            case ITEMS -> items(figures);
+            case LOSS -> 100 * DroppingRule.heldShare(figures);
+            case QUEUE -> figures.isBatching() ? 0 : figures.queueSize();
+            case MEMORY -> sample.figures().memoryBytes();
+            case CPU -> sample.figures().cpu();
+        };
+    }
+
+    private static double items(ComponentFigures figures) {
+        return Math.max(figures.accepted(), figures.sent()) + figures.lost();
+    }
+
+    private ComponentFigures[] sum(Set<ComponentSignal> keys) {
+        ComponentFigures[] sums = new ComponentFigures[samples.size()];
+        Arrays.fill(sums, ComponentFigures.ZERO);
+        for (ComponentSignal key : keys) {
+            @Nullable ComponentFigures[] column = columns.get(key);
+            for (int index = 0; column != null && index < sums.length; index++) {
+                ComponentFigures each = column[index];
+                if (each != null) {
+                    sums[index] =
+                            sums[index].equals(ComponentFigures.ZERO)
+                                    ? each
+                                    : sums[index].plus(each);
+                }
+            }
+        }
+        return sums;
+    }
+
+    private static ComponentFigures figures(
+            @Nullable ComponentFigures @Nullable [] column, int index) {
+        return column == null
+                ? ComponentFigures.ZERO
+                : Objects.requireNonNullElse(column[index], ComponentFigures.ZERO);
+    }
+}

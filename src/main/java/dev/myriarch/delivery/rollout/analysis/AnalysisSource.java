@@ -1,0 +1,41 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.flow.FlowSummary;
+import dev.myriarch.delivery.rollout.senders.SenderFailure;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the {@link Analyzer} reads about one rollout. Agents without data are absent from the maps.
+ */
+public interface AnalysisSource {
+    /** Agents of each kind that a round compares with. */
+    int MAX_PEERS = 100;
+
+    /** All targets, in an order that stays the same. */
+    List<AnalyzedTarget> targets();
+
+    /** Up to {@link #MAX_PEERS} connected collectors of the fleet without this change. */
+    List<AgentId> unchanged();
+
+    Map<AgentId, FlowBaseline> baselines(List<AgentId> agents);
+
+    Map<AgentId, AgentFlow> flows(List<AgentId> agents);
+
+    /** Warnings and errors of components that were logged more than once, lately. */
+    Map<AgentId, List<CollectorLogEntry>> logs(List<AgentId> agents, Instant since);
+
+    /** The stored results of these targets' current attempts. */
+    Map<AgentId, FlowSummary> results(List<AgentId> agents);
+
+    /** The text of a rendered configuration. */
+    Optional<byte[]> config(String hash);
+
+    /** Agents of other fleets that send to the changed ones and began to drop data. */
+    List<SenderFailure> senders(List<AgentId> changed, Instant since);
+}

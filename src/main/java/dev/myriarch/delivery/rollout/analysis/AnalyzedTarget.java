@@ -1,0 +1,59 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.flow.FlowFinding;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What the analysis has to know of a target.
+ *
+ * @param outcome stored for its current attempt
+ */
+public record AnalyzedTarget(
+        AgentId agent,
+        String host,
+        int wave,
+        Configs configs,
+        RolloutTarget.State state,
+        Presence presence,
+        Optional<FlowFinding.Outcome> outcome) {
+
+    /**
+     * @param isOnline connected, in the fleet, and not changed by a later rollout
+     * @param isReplaced it is gone, or a later rollout has changed it
+     * @param isRequested an executor has been asked to change it
+     * @param needsFix an earlier rollout has left it with a change that failed
+     * @param faultAt when it last reported that its collector is unhealthy
+     */
+    public record Presence(
+            boolean isOnline,
+            boolean isReplaced,
+            boolean isRequested,
+            boolean needsFix,
+            Optional<Instant> faultAt) {}
+
+    TargetStatus status() {
+        return state.status();
+    }
+
+    /** Whether it has confirmed the change and has not failed. */
+    boolean runsChange() {
+        return status() == TargetStatus.VERIFYING
+                || (status() == TargetStatus.SUCCEEDED && !presence.isReplaced());
+    }
+
+    boolean isWaiting() {
+        return status().isOpen() && !status().isRunning() && !presence.isRequested();
+    }
+
+    Instant verifiedAt() {
+        return state.verifiedAt().or(state::finishedAt).orElseThrow();
+    }
+
+    Instant startedAt() {
+        return state.startedAt().orElseGet(this::verifiedAt);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the rounds of one rollout's analysis. It remembers only what saves work, so a new leader
+ * continues with the next round. Not thread-safe.
+ */
+public final class Analyzer {
+    /** With more changed agents, those that have passed are judged only once in an interval. */
+    private static final int SMALL = 200;
+
+    private final AnalysisSource source;
+    private final boolean keepsConfiguration;
+    private @Nullable DistinctChanges changes;
+    private Optional<Round.Settled> settled = Optional.empty();
+
+    /**
+     * @param keepsConfiguration the rollout is of a version, or a restart
+     */
+    public Analyzer(AnalysisSource source, boolean keepsConfiguration) {
+        this.source = source;
+        this.keepsConfiguration = keepsConfiguration;
+    }
+
+    public RoundResult run(RoundInput input) {
+        List<AnalyzedTarget> targets = source.targets();
+        if (changes == null) {
+            changes =
+                    new DistinctChanges(
+                            source::config,
+                            keepsConfiguration,
+                            targets.stream()
+                                    .limit(DistinctChanges.SAMPLE)
+                                    .map(AnalyzedTarget::configs)
+                                    .toList());
+        }
+        // A wave starts, and a rollout completes, only on a round that has judged every agent.
+        boolean isMidWave =
+                input.wave() <= input.previous().release().throughWave()
+                        && targets.stream()
+                                .anyMatch(each -> each.wave() <= input.wave() && each.isWaiting());
+        Round round = new Round(input, source, changes, targets);
+        RoundResult result =
+                round.run(
+                        settled.filter(each ->
+                                isMidWave
+                                        && each.agents().size() > SMALL
+                                        && input.now()
+                                                .isBefore(each.at().plus(input.intervals(1)))));
+        settled = Optional.of(round.settled());
+        return result;
+    }
+}

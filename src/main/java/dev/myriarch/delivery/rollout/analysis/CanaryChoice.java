@@ -1,0 +1,77 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+
+/**
+ * What the planner has to know of the agents' traffic. Pure.
+ *
+ * @param ranks lower ones go into earlier waves: first the best host of each distinct change, last
+ *     the hosts without traffic through what changes
+ * @param losesTelemetry the change alters a pipeline and the telemetry of an agent that reports
+ */
+public record CanaryChoice(Map<AgentId, Integer> ranks, boolean losesTelemetry) {
+    public static final CanaryChoice NONE = new CanaryChoice(Map.of(), false);
+
+    /**
+     * Agents that are inspected; the planner must not parse the configurations of a whole fleet.
+     */
+    public static final int MAX_AGENTS = DistinctChanges.SAMPLE;
+
+    private static final int BEST = 0;
+    private static final int ORDINARY = 1;
+    private static final int IDLE = 2;
+
+    public CanaryChoice {
+        ranks = Map.copyOf(ranks);
+    }
+
+    public int rank(AgentId agent) {
+        return ranks.getOrDefault(agent, ORDINARY);
+    }
+
+    /**
+     * @param agents connected ones; of two that can show as much, the earlier is chosen
+     * @param keepsConfiguration the change is a version or a restart
+     */
+    public static CanaryChoice of(
+            SequencedMap<AgentId, Configs> agents,
+            Map<AgentId, AgentFlow> flows,
+            Function<String, Optional<byte[]>> rendered,
+            boolean keepsConfiguration) {
+        if (flows.isEmpty()) {
+            return NONE;
+        }
+        DistinctChanges changes =
+                new DistinctChanges(rendered, keepsConfiguration, List.copyOf(agents.values()));
+        Map<AgentId, Integer> ranks = new HashMap<>();
+        Map<String, Map.Entry<AgentId, Long>> best = new HashMap<>();
+        boolean losesTelemetry = false;
+        for (Map.Entry<AgentId, Configs> agent : agents.entrySet()) {
+            DistinctChanges.Distinct change = changes.of(agent.getValue());
+            AgentSeries reports = AgentSeries.ofLastProcess(flows.get(agent.getKey()));
+            ChangeScope scope = change.scope();
+            long parts =
+                    scope.parts().stream().filter(part -> scope.canShow(part, reports)).count();
+            ranks.put(agent.getKey(), parts > 0 ? ORDINARY : IDLE);
+            best.merge(
+                    change.key(),
+                    Map.entry(agent.getKey(), parts),
+                    (known, next) -> next.getValue() > known.getValue() ? next : known);
+            losesTelemetry |=
+                    !reports.isEmpty()
+                            && change.touchesTelemetry()
+                            && scope.kind() == ChangeScope.Kind.CONFIGURATION;
+        }
+        best.values().stream()
+                .filter(each -> each.getValue() > 0)
+                .forEach(each -> ranks.put(each.getKey(), BEST));
+        return new CanaryChoice(ranks, losesTelemetry);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a change touches on an agent, and so what there is to compare and to prove. Equal for agents
+ * whose configurations differ only in values. {@link ChangeScopes} derives it.
+ *
+ * @param endpoints the receivers and exporters of both configurations
+ * @param affected the members of the pipelines that change, and the extensions that change
+ * @param parts what needs traffic to be proven; never empty
+ */
+record ChangeScope(
+        Kind kind, List<Endpoint> endpoints, Set<ComponentRef> affected, List<Part> parts) {
+
+    enum Kind {
+        /** The agent had no configuration, or it is not known. */
+        FIRST,
+        /** Only the collector's own telemetry changes. */
+        TELEMETRY,
+        CONFIGURATION,
+        /** A version or a restart: the configuration stays, and any component may behave anew. */
+        PROCESS
+    }
+
+    enum Fate {
+        KEPT,
+        CHANGED,
+        ADDED,
+        REMOVED
+    }
+
+    /**
+     * One receiver or exporter with one signal.
+     *
+     * @param name after the change; before it for a removed one
+     * @param keys that name, and those of the components that it replaces
+     * @param related of an exporter, the receivers that feed it before or after; of a receiver, new
+     *     ones of its type, which may take its items over
+     * @param disconnected receivers that no longer feed this exporter and feed no new one
+     * @param delay how long processors and its queue may hold items back
+     * @param isShared a receiver whose senders can move to another host
+     */
+    record Endpoint(
+            ComponentSignal name,
+            Set<ComponentSignal> keys,
+            Fate fate,
+            Set<ComponentSignal> related,
+            Set<ComponentSignal> disconnected,
+            Duration delay,
+            boolean isShared) {
+        boolean isExporter() {
+            return name.component().kind() == FlowComponentKind.EXPORTER;
+        }
+    }
+
+    /**
+     * A path that works if one of its receivers accepts items and its exporter delivers some. Both
+     * sets hold old and new names. Without either, any exporter will do.
+     *
+     * @param name for people; equal on all agents
+     */
+    record Part(String name, Set<ComponentSignal> receivers, Set<ComponentSignal> exporters) {
+        static final Part ANY = new Part("the export of any data", Set.of(), Set.of());
+    }
+
+    Optional<Endpoint> endpoint(ComponentSignal key) {
+        return endpoints.stream().filter(each -> each.keys().contains(key)).findFirst();
+    }
+
+    /** The names of a component before and after the change. */
+    Set<ComponentSignal> keys(ComponentSignal key) {
+        return endpoint(key).map(Endpoint::keys).orElseGet(() -> Set.of(key));
+    }
+
+    /** Whether the reports after the change show that a part works. */
+    boolean isShown(Part part, AgentSeries after) {
+        if (part.exporters().isEmpty()) {
+            return after.hasDelivered(
+                    part.receivers().isEmpty() ? exporters(after) : part.receivers());
+        }
+        return after.hasDelivered(part.exporters()) && isFed(part, after);
+    }
+
+    /**
+     * Whether an agent with these reports from before the change can be expected to show a part.
+     */
+    boolean canShow(Part part, AgentSeries before) {
+        if (part.exporters().isEmpty()) {
+            return before.hasTraffic(
+                    part.receivers().isEmpty() ? exporters(before) : part.receivers());
+        }
+        return isAdded(part.exporters())
+                ? before.hasTraffic(part.receivers())
+                : before.hasTraffic(part.exporters()) && isFed(part, before);
+    }
+
+    /** Whether all of these components are new, so that no earlier report can have them. */
+    boolean isAdded(Set<ComponentSignal> keys) {
+        return !keys.isEmpty()
+                && keys.stream()
+                        .allMatch(key ->
+                                endpoint(key)
+                                        .filter(each -> each.fate() == Fate.ADDED)
+                                        .isPresent());
+    }
+
+    /** Some receivers count nothing; then the exporter's items must have come from them. */
+    private boolean isFed(Part part, AgentSeries reports) {
+        return reports.hasTraffic(part.receivers())
+                || part.exporters().stream()
+                        .flatMap(key -> endpoint(key).stream())
+                        .noneMatch(each -> reports.hasTraffic(each.related()));
+    }
+
+    static List<ComponentSignal> exporters(AgentSeries reports) {
+        return reports.endpoints().stream()
+                .filter(key -> key.component().kind() == FlowComponentKind.EXPORTER)
+                .filter(key -> !Topology.isInert(key.component()))
+                .toList();
+    }
+}

@@ -1,0 +1,277 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.analysis.ChangeScope.Endpoint;
+import dev.myriarch.delivery.rollout.analysis.ChangeScope.Fate;
+import dev.myriarch.delivery.rollout.analysis.ChangeScope.Kind;
+import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.analysis.Topology.Pipeline;
+import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
+import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.lib.base.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Derives a {@link ChangeScope} from two configurations. Confined to that call. */
+final class ChangeScopes {
+    private static final int MAX_PARTS = 50;
+
+    /** Receivers that listen, or share partitions, without a setting that says so. */
+    private static final Set<String> SHARED_TYPES =
+            Set.of(
+                    "kafka",
+                    "zipkin",
+                    "statsd",
+                    "fluentforward",
+                    "fluent_forward",
+                    "splunk_hec",
+                    "datadog");
+
+    private final Topology before;
+    private final Topology after;
+    private final Kind kind;
+    private final SortedSet<ComponentSignal> earlier;
+    private final SortedSet<ComponentSignal> later;
+
+    /** For each endpoint after the change, and each removed one: its name and those it replaces. */
+    private final Map<ComponentSignal, Set<ComponentSignal>> names = new TreeMap<>();
+
+    private ChangeScopes(Topology before, Topology after, Kind kind) {
+        this.before = before;
+        this.after = after;
+        this.kind = kind;
+        earlier = before.endpoints();
+        later = after.endpoints();
+    }
+
+    /**
+     * @param keepsConfiguration the change is a version or a restart
+     */
+    static ChangeScope of(Topology before, Topology after, boolean keepsConfiguration) {
+        Kind kind;
+        if (keepsConfiguration) {
+            kind = Kind.PROCESS;
+        } else if (before.pipelines().isEmpty()) {
+            kind = Kind.FIRST;
+        } else {
+            boolean isOwnTelemetry =
+                    differences(before, after).keySet().stream()
+                            .allMatch(ChangeScopes::isTelemetry);
+            kind = isOwnTelemetry ? Kind.TELEMETRY : Kind.CONFIGURATION;
+        }
+        return new ChangeScopes(before, after, kind).scope();
+    }
+
+    static boolean isTelemetry(String path) {
+        return path.startsWith("::service::telemetry");
+    }
+
+    /** The new value of each setting that differs; null for a removed one. */
+    static Map<String, Value> differences(Topology before, Topology after) {
+        Map<String, Value> old = Topology.leaves(before.config());
+        Map<String, Value> next = Topology.leaves(after.config());
+        Map<String, Value> differences = new TreeMap<>(next);
+        differences.entrySet().removeIf(each -> each.getValue().equals(old.get(each.getKey())));
+        old.keySet().stream()
+                .filter(path -> !next.containsKey(path))
+                .forEach(path -> differences.put(path, Value.ofNull()));
+        return differences;
+    }
+
+    private ChangeScope scope() {
+        pairNames();
+        Set<ComponentRef> affected = new HashSet<>();
+        Map<String, Part> parts = new TreeMap<>();
+        for (Pipeline pipeline : after.pipelines()) {
+            List<Part> own = parts(pipeline);
+            own.forEach(part -> parts.putIfAbsent(part.name(), part));
+            if (!own.isEmpty()) {
+                for (ComponentRef member : pipeline.members()) {
+                    affected.add(member);
+                    affected.addAll(after.extensionsOf(member));
+                }
+            }
+        }
+        return new ChangeScope(
+                kind,
+                names.keySet().stream().map(this::endpoint).toList(),
+                affected,
+                parts.isEmpty()
+                        ? List.of(Part.ANY)
+                        : parts.values().stream().limit(MAX_PARTS).toList());
+    }
+
+    /**
+     * A new component replaces a removed one that it resembles. If others of one kind and signal
+     * are left on both sides, the new ones together replace the removed ones.
+     */
+    private void pairNames() {
+        later.forEach(key -> names.put(key, new TreeSet<>(Set.of(key))));
+        List<ComponentSignal> added = new ArrayList<>(later);
+        added.removeAll(earlier);
+        List<ComponentSignal> left = new ArrayList<>();
+        for (ComponentSignal old : earlier) {
+            if (!later.contains(old)) {
+                added.stream()
+                        .filter(next ->
+                                isAlike(old, next) && isRenamed(old.component(), next.component()))
+                        .findFirst()
+                        .ifPresentOrElse(
+                                next -> {
+                                    added.remove(next);
+                                    keys(next).add(old);
+                                },
+                                () -> left.add(old));
+            }
+        }
+        for (ComponentSignal old : left) {
+            List<ComponentSignal> successors =
+                    added.stream().filter(next -> isAlike(old, next)).toList();
+            if (successors.isEmpty()) {
+                names.put(old, new TreeSet<>(Set.of(old)));
+            }
+            for (ComponentSignal next : successors) {
+                keys(next).add(old);
+                keys(next).addAll(successors);
+            }
+        }
+    }
+
+    private Set<ComponentSignal> keys(ComponentSignal name) {
+        return Objects.requireNonNull(names.get(name));
+    }
+
+    private Set<ComponentSignal> allKeys(Collection<ComponentSignal> all) {
+        return all.stream().flatMap(each -> keys(each).stream()).collect(Collectors.toSet());
+    }
+
+    private static boolean isAlike(ComponentSignal one, ComponentSignal other) {
+        return one.signal() == other.signal() && one.component().kind() == other.component().kind();
+    }
+
+    private boolean isRenamed(ComponentRef old, ComponentRef next) {
+        return presentType(old).equals(presentType(next))
+                && (instance(old).equals(instance(next))
+                        || before.settings(old).equals(after.settings(next)));
+    }
+
+    private static String instance(ComponentRef component) {
+        return component.id().substring(Topology.type(component.id()).length());
+    }
+
+    private static String presentType(ComponentRef component) {
+        return ComponentAliases.presentName(
+                ComponentKind.valueOf(component.kind().name()), Topology.type(component.id()));
+    }
+
+    private Endpoint endpoint(ComponentSignal name) {
+        Set<ComponentSignal> keys = Set.copyOf(keys(name));
+        Fate fate = fate(name);
+        if (name.component().kind() == FlowComponentKind.RECEIVER) {
+            Set<ComponentSignal> newOfItsType =
+                    later.stream()
+                            .filter(each -> isAlike(name, each) && fate(each) == Fate.ADDED)
+                            .filter(each ->
+                                    presentType(each.component())
+                                            .equals(presentType(name.component())))
+                            .collect(Collectors.toSet());
+            return new Endpoint(
+                    name, keys, fate, newOfItsType, Set.of(), Duration.ZERO, isShared(name));
+        }
+        Set<ComponentSignal> inputs = new HashSet<>(before.sources(keys));
+        Set<ComponentSignal> connected = allKeys(after.sources(keys));
+        Set<ComponentSignal> disconnected =
+                inputs.stream()
+                        .filter(each -> fate != Fate.REMOVED && !connected.contains(each))
+                        .filter(each -> later.contains(each) && !feedsNewExporter(each))
+                        .collect(Collectors.toSet());
+        inputs.addAll(connected);
+        Duration delay = Collections.max(List.of(before.delay(keys), after.delay(keys)));
+        return new Endpoint(name, keys, fate, inputs, disconnected, delay, false);
+    }
+
+    private boolean feedsNewExporter(ComponentSignal receiver) {
+        return later.stream()
+                .map(this::keys)
+                .anyMatch(keys ->
+                        after.sources(keys).contains(receiver)
+                                && !before.sources(keys).contains(receiver));
+    }
+
+    private Fate fate(ComponentSignal name) {
+        if (!later.contains(name)) {
+            return Fate.REMOVED;
+        }
+        if (!earlier.contains(name)) {
+            return keys(name).size() == 1 ? Fate.ADDED : Fate.CHANGED;
+        }
+        return differs(name.component()) ? Fate.CHANGED : Fate.KEPT;
+    }
+
+    private boolean differs(ComponentRef component) {
+        return Stream.concat(Stream.of(component), after.extensionsOf(component).stream())
+                .anyMatch(each -> !before.settings(each).equals(after.settings(each)));
+    }
+
+    private boolean isShared(ComponentSignal receiver) {
+        return SHARED_TYPES.contains(Topology.type(receiver.component().id()))
+                || Topology.leaves(after.settings(receiver.component())).keySet().stream()
+                        .anyMatch(path ->
+                                path.startsWith("::protocols")
+                                        || path.endsWith("::listen_address"));
+    }
+
+    /** The paths of a pipeline that the change touches. */
+    private List<Part> parts(Pipeline pipeline) {
+        Optional<Pipeline> old =
+                before.pipelines().stream()
+                        .filter(each -> each.name().equals(pipeline.name()))
+                        .findFirst();
+        List<ComponentRef> known = old.map(Pipeline::members).orElse(List.of());
+        Predicate<ComponentRef> isTouched = each -> !known.contains(each) || differs(each);
+        boolean isWhole =
+                kind == Kind.PROCESS
+                        || !old.map(Pipeline::processors).equals(Optional.of(pipeline.processors()))
+                        || pipeline.members().stream()
+                                .filter(each ->
+                                        each.kind() == FlowComponentKind.PROCESSOR
+                                                || each.kind() == FlowComponentKind.CONNECTOR)
+                                .anyMatch(isTouched);
+        List<Part> parts = new ArrayList<>();
+        SortedSet<ComponentSignal> sources = after.sources(pipeline);
+        for (ComponentSignal exporter : after.destinations(pipeline)) {
+            if (isWhole
+                    || (pipeline.outputs().contains(exporter.component())
+                            && isTouched.test(exporter.component()))) {
+                String name =
+                        "pipeline %s to %s".formatted(pipeline.name(), exporter.component().id());
+                parts.add(new Part(name, allKeys(sources), Set.copyOf(keys(exporter))));
+            }
+        }
+        for (ComponentSignal receiver : sources) {
+            if (pipeline.inputs().contains(receiver.component())
+                    && (kind == Kind.PROCESS || isTouched.test(receiver.component()))) {
+                String name =
+                        "%s from %s".formatted(receiver.signal().text(), receiver.component().id());
+                parts.add(new Part(name, Set.copyOf(keys(receiver)), Set.of()));
+            }
+        }
+        return parts;
+    }
+}

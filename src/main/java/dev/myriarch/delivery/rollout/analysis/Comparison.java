@@ -1,0 +1,116 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Compares one series after a change with the same series before it. A deviation must be beyond the
+ * policy's limit in every part of its period, and outside the range that the series had in periods
+ * of the same length before. Pure.
+ *
+ * @param interval milliseconds between two reports
+ * @param minFactor a mean below this share of the expected one is a fall; 0 for no limit
+ * @param maxFactor a mean above this multiple of the expected one is a rise; 0 for no limit
+ * @param minRise a smaller difference is no rise, in the unit of the series
+ */
+record Comparison(long interval, double minFactor, double maxFactor, double minRise) {
+    /** "Before" and "after" are means over at most this many intervals. */
+    static final int WINDOW = 10;
+
+    /** Intervals that a fall must last. */
+    static final int FALL = 3;
+
+    /** A rise loses nothing, and bursts are common, so it must last longer. */
+    private static final int RISE = 5;
+
+    /** The parts of a period are this many intervals long, so that a scrape falls into each. */
+    private static final int PART = 2;
+
+    /** Standard deviations of a Poisson count: few items halve by chance. */
+    private static final double COUNT_DEVIATIONS = 3;
+
+    enum Certainty {
+        /** It is beyond the limit, and the series has varied as much before. */
+        WITHIN_VARIATION,
+        /** It has not lasted long enough yet. */
+        TOO_SHORT,
+        CERTAIN
+    }
+
+    /**
+     * @param factor the mean after the change, divided by the expected one
+     * @param before the period that the expected mean comes from
+     */
+    record Deviation(
+            double factor, Certainty certainty, Series.Period before, Series.Period after) {
+        boolean isFall() {
+            return factor < 1;
+        }
+    }
+
+    /**
+     * @param scale what the control group's series did in the same periods; 1 for no change
+     * @return empty if the series is within the limits, or had no level to compare with
+     */
+    Optional<Deviation> compare(Series before, Series after, double scale) {
+        Series recent = recent(before);
+        double expected = recent.mean() * scale;
+        Series latest = after.last(PART * interval);
+        if (expected <= 0 || latest.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isFall = latest.mean() < expected;
+        if (!isBeyondLimit(latest.mean(), expected, isFall)) {
+            return Optional.empty();
+        }
+        long length = (isFall ? FALL : RISE) * interval;
+        Series period = after.last(length);
+        Series.Range parts = period.range(PART * interval);
+        boolean hasLasted =
+                period.covers(length)
+                        && isBeyondLimit(isFall ? parts.high() : parts.low(), expected, isFall);
+        Series measured = hasLasted ? period : latest;
+        boolean isUnusual =
+                Stream.of(measured, after.last(WINDOW * interval))
+                        .anyMatch(each ->
+                                isBeyondLimit(each.mean(), expected, isFall)
+                                        && isOutsideRange(before, each, expected, scale, length));
+        Certainty certainty =
+                !isUnusual
+                        ? Certainty.WITHIN_VARIATION
+                        : hasLasted ? Certainty.CERTAIN : Certainty.TOO_SHORT;
+        return Optional.of(
+                new Deviation(
+                        measured.mean() / expected, certainty, recent.period(), measured.period()));
+    }
+
+    /** What the expected level comes from: the latest reports, or all if those have no input. */
+    Series recent(Series before) {
+        Series recent = before.last(WINDOW * interval);
+        return recent.isEmpty() ? before : recent;
+    }
+
+    private boolean isBeyondLimit(double mean, double expected, boolean isFall) {
+        return isFall
+                ? mean < expected * minFactor
+                : maxFactor > 0 && mean > expected * maxFactor && mean - expected >= minRise;
+    }
+
+    /**
+     * The margin beyond the range is as wide as the range itself, as a factor: a series that has
+     * been at half of its mean must fall to a quarter.
+     */
+    private boolean isOutsideRange(
+            Series before, Series after, double expected, double scale, long minLength) {
+        long length = Math.min(Math.max(after.span(), minLength), before.span() / 2);
+        Series.Range range = before.range(length);
+        if (after.mean() > expected) {
+            double high = Math.max(range.high() * scale, expected);
+            return before.covers(FALL * interval) && after.mean() > high * high / expected;
+        }
+        double low = Math.min(range.low() * scale, expected);
+        double items = expected * after.base() * Math.max(1, (double) minLength / after.span());
+        double missing = items * (1 - after.mean() / expected);
+        return after.mean() < low * low / expected && missing > COUNT_DEVIATIONS * Math.sqrt(items);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.CheckFinding.Severity;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Measurement;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.senders.SenderFailure;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Makes findings of symptoms, and continues those of the round before. Pure. */
+final class Findings {
+    private static final int MAX_FINDINGS = 50;
+    private static final int MAX_POINTS = 40;
+
+    private Findings() {}
+
+    /** The finding of one agent. */
+    static CheckFinding of(
+            Observation seen,
+            Symptom symptom,
+            Severity severity,
+            int wave,
+            Optional<Measurement> measurement) {
+        String host = seen.target().host();
+        return new CheckFinding(
+                symptom.subject(),
+                severity,
+                symptom.text(),
+                new CheckFinding.Extent(
+                        wave, symptom.since(), 1, host.isEmpty() ? List.of() : List.of(host)),
+                measurement,
+                Optional.empty());
+    }
+
+    static Measurement measure(
+            Observation seen, Symptom.Chart chart, ControlGroup control, RoundInput round) {
+        List<Series.Point> own =
+                new ArrayList<>(
+                        seen.before()
+                                .series(chart.metric())
+                                .last(round.millis(Comparison.WINDOW))
+                                .points());
+        own.addAll(seen.after().series(chart.metric()).points());
+        return new Measurement(
+                chart.metric().field().unit,
+                chart.before(),
+                chart.after(),
+                chart.factor(),
+                seen.target().startedAt(),
+                own.subList(Math.max(0, own.size() - MAX_POINTS), own.size()).stream()
+                        .map(point ->
+                                new Measurement.Point(
+                                        Instant.ofEpochMilli(point.to()),
+                                        rounded(point.value()),
+                                        control.mean(
+                                                        chart.metric(),
+                                                        new Series.Period(point.from(), point.to()))
+                                                .map(Findings::rounded)))
+                        .toList());
+    }
+
+    private static double rounded(double value) {
+        return Math.rint(value * 1000) / 1000;
+    }
+
+    /** One finding for each fleet and exporter. */
+    static List<CheckFinding> ofSenders(List<SenderFailure> failures, Severity severity, int wave) {
+        Map<Subject, CheckFinding> findings = new LinkedHashMap<>();
+        for (SenderFailure each : failures) {
+            ComponentSignal exporter = each.exporter();
+            Subject subject =
+                    new Subject(
+                            FindingCode.SENDERS_FAILING,
+                            Optional.of(exporter.component()),
+                            Optional.of(exporter.signal()),
+                            each.fleet());
+            String text =
+                    "fleet %s, which sends to this one, began to drop %s at %s%s"
+                            .formatted(
+                                    each.fleet(),
+                                    exporter.signal().text(),
+                                    exporter.component().id(),
+                                    each.error().isEmpty()
+                                            ? ""
+                                            : ": " + ExportErrors.cause(each.error()));
+            findings.merge(
+                    subject,
+                    CheckFinding.of(
+                            subject,
+                            severity,
+                            text,
+                            new CheckFinding.Extent(wave, each.since(), 1, List.of(each.host()))),
+                    CheckFinding::plus);
+        }
+        return List.copyOf(findings.values());
+    }
+
+    /**
+     * The findings after a round. Those of failed targets and accepted ones stay; an open one stays
+     * until the reports show that its cause has gone away.
+     *
+     * @param found in this round; of failed targets only those that fail now
+     */
+    static List<CheckFinding> next(
+            List<CheckFinding> earlier,
+            List<CheckFinding> found,
+            Predicate<CheckFinding> hasEnded) {
+        Map<List<?>, CheckFinding> next = new LinkedHashMap<>();
+        for (CheckFinding each : earlier) {
+            boolean stays =
+                    each.severity() == Severity.FAIL
+                            || !each.isOpen()
+                            || each.subject().equals(Analysis.WHOLE_VOLUME)
+                            || !hasEnded.test(each);
+            if (stays) {
+                next.put(key(each), each);
+            }
+        }
+        for (CheckFinding each : found) {
+            if (each.severity() == Severity.FAIL) {
+                next.merge(key(each), each, CheckFinding::plus);
+            } else if (earlier.stream().noneMatch(known -> known.covers(each))) {
+                // It replaces an open finding about the same series.
+                next.values()
+                        .removeIf(known ->
+                                known.isOpen()
+                                        && known.severity() == each.severity()
+                                        && !found.contains(known)
+                                        && Tally.family(known.subject())
+                                                .equals(Tally.family(each.subject()))
+                                        && found.stream()
+                                                .noneMatch(other -> key(other).equals(key(known))));
+                next.put(
+                        key(each),
+                        earlier.stream()
+                                .filter(known -> known.isOpen() && key(known).equals(key(each)))
+                                .findFirst()
+                                .map(known -> each.since(known.extent().since()))
+                                .orElse(each));
+            }
+        }
+        List<CheckFinding> sorted = next.values().stream().sorted(CheckFinding.ORDER).toList();
+        // The limit must not hide that the rollout is paused, nor forget what an operator accepted.
+        return Stream.of(
+                        sorted.stream()
+                                .filter(each -> each.isOpen() && each.severity() == Severity.FAIL),
+                        sorted.stream()
+                                .filter(each -> each.isOpen() && each.severity() != Severity.FAIL),
+                        sorted.stream().filter(each -> !each.isOpen()))
+                .flatMap(group -> group.limit(MAX_FINDINGS))
+                .toList();
+    }
+
+    private static List<?> key(CheckFinding finding) {
+        return List.of(finding.subject(), finding.severity(), finding.isOpen());
+    }
+}

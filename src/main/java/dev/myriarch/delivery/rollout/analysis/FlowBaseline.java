@@ -1,0 +1,72 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.FlowHistory;
+import dev.myriarch.fleet.dataflow.FlowSample;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * How an agent was when it was offered a change.
+ *
+ * @param samples of its last collector process, oldest first; at least one
+ * @param wasReporting false if they are from before a gap, such as an outage of the server
+ * @param wasRestarting whether its collector kept restarting
+ * @param warnings {@link #key}s of what it was logging repeatedly
+ */
+public record FlowBaseline(
+        List<FlowSample> samples,
+        boolean wasReporting,
+        boolean wasRestarting,
+        Set<Integer> warnings) {
+    /** Older reports and warnings say nothing about the present. */
+    public static final Duration MAX_AGE = Duration.ofHours(2);
+
+    /** With more samples than this, the one with the collector's start is left out. */
+    private static final int ENOUGH = 4;
+
+    public FlowBaseline {
+        samples = List.copyOf(samples);
+        warnings = Set.copyOf(warnings);
+    }
+
+    /**
+     * @param history of the agent, oldest first
+     * @param logs its repeated warnings and errors
+     * @return empty if the agent has not reported for {@link #MAX_AGE}
+     */
+    public static Optional<FlowBaseline> of(
+            List<FlowSample> history, List<CollectorLogEntry> logs, Instant now) {
+        if (history.isEmpty() || history.getLast().to().plus(MAX_AGE).isBefore(now)) {
+            return Optional.empty();
+        }
+        List<FlowSample> process = FlowHistory.lastProcess(history);
+        Instant start = process.getFirst().processStart();
+        return Optional.of(
+                new FlowBaseline(
+                        process.size() > ENOUGH ? process.subList(1, process.size()) : process,
+                        FlowHistory.expiry(history).filter(now::isBefore).isPresent(),
+                        ProcessRules.isRestarting(history, FlowHistory.interval(history), now),
+                        logs.stream()
+                                .filter(each -> each.lastAt().isAfter(start))
+                                .map(FlowBaseline::key)
+                                .collect(Collectors.toSet())));
+    }
+
+    /** Equal for the repeats of a message, also from a renamed component. */
+    static int key(CollectorLogEntry entry) {
+        return new CollectorLogEntry(
+                        entry.firstAt(),
+                        entry.lastAt(),
+                        1,
+                        false,
+                        Optional.empty(),
+                        entry.message())
+                .foldingKey()
+                .hashCode();
+    }
+}

@@ -1,0 +1,199 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.flow.FlowFinding;
+import dev.myriarch.delivery.rollout.flow.FlowSummary;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+
+/** Applies all rules to one changed agent, and decides whether its evidence is enough. Pure. */
+record Judge(RoundInput round, ControlGroup control) {
+    /**
+     * Intervals after which every kind of fault that starts with the change is at least suspected.
+     */
+    static final int EVIDENCE = 3;
+
+    /** Missing evidence is awaited until this many intervals after the bake time. */
+    private static final int PATIENCE = 2;
+
+    /** A suspicion is awaited this many intervals longer. */
+    static final int SUSPICION = 4;
+
+    /**
+     * @param isProven another agent has shown that the change works, so one report is enough
+     */
+    Judgement judge(Observation seen, boolean isProven) {
+        ProcessRules process = new ProcessRules(round, control);
+        Optional<Symptom> silence = process.silence(seen);
+        List<Symptom> symptoms = new ArrayList<>();
+        process.crashes(seen).ifPresent(symptoms::add);
+        silence.ifPresentOrElse(symptoms::add, () -> symptoms.addAll(ofReports(seen)));
+        symptoms.sort(
+                Comparator.comparing(Symptom::grade).thenComparing(each -> each.subject().code()));
+
+        Set<String> shown = new HashSet<>();
+        Set<String> missed = new HashSet<>();
+        boolean awaitsTraffic = false;
+        for (Part part : seen.scope().parts()) {
+            if (silence.isEmpty() && seen.baseline().isPresent() && isShown(seen, part, symptoms)) {
+                shown.add(part.name());
+            } else if (seen.scope().canShow(part, seen.before())) {
+                missed.add(part.name());
+            } else {
+                awaitsTraffic |=
+                        seen.baseline().isPresent() && seen.scope().isAdded(part.receivers());
+            }
+        }
+        Instant deadline = deadline(seen);
+        boolean isLate = !round.now().isBefore(deadline.plus(round.intervals(SUSPICION)));
+        boolean isYoung = !isLate && silence.isEmpty() && !seen.covers(round.millis(EVIDENCE));
+        boolean lacksEvidence =
+                awaitsTraffic
+                        || !missed.isEmpty()
+                        || symptoms.stream().anyMatch(each -> isUnclear(seen, each));
+        boolean waits =
+                (!isLate && has(symptoms, Grade.SUSPECTED))
+                        || (!isProven
+                                && (isYoung || (lacksEvidence && round.now().isBefore(deadline))));
+        CheckResult result;
+        if (has(symptoms, Grade.FAIL)) {
+            result = CheckResult.FAILED;
+        } else if (waits && seen.isFirstJudgement()) {
+            result = CheckResult.PENDING;
+        } else {
+            result = shown.isEmpty() ? CheckResult.INCONCLUSIVE : CheckResult.PASSED;
+        }
+        return new Judgement(
+                result, symptoms, shown, missed, isYoung, summary(seen, result, symptoms));
+    }
+
+    private List<Symptom> ofReports(Observation seen) {
+        List<Symptom> losses = new LossRules(round, control).of(seen);
+        List<Symptom> errors = new ArrayList<>(losses);
+        errors.addAll(new LogRules(round, control).of(seen, losses));
+        List<Symptom> all = new ArrayList<>(errors);
+        all.addAll(
+                new LevelRules(round, control)
+                        .of(
+                                seen,
+                                errors.stream()
+                                        .filter(each ->
+                                                each.subject().code() != FindingCode.NEW_WARNING)
+                                        .toList()));
+        return all;
+    }
+
+    /** A component that loses data proves nothing, whoever is to blame. */
+    private static boolean isShown(Observation seen, Part part, List<Symptom> symptoms) {
+        Set<ComponentSignal> keys =
+                new HashSet<>(
+                        part.equals(Part.ANY)
+                                ? ChangeScope.exporters(seen.after())
+                                : part.exporters());
+        keys.addAll(part.exporters().isEmpty() ? part.receivers() : Set.of());
+        return seen.scope().isShown(part, seen.after())
+                && symptoms.stream()
+                        .noneMatch(each -> each.isExcused() && each.isAbout(keys) && isLoss(each));
+    }
+
+    private static boolean isLoss(Symptom symptom) {
+        return symptom.subject().code().compareTo(FindingCode.REPORTS_STOPPED) <= 0;
+    }
+
+    private static boolean isUnclear(Observation seen, Symptom symptom) {
+        return symptom.grade() == Grade.UNCLEAR
+                && symptom.subject()
+                        .component()
+                        .map(seen.scope().affected()::contains)
+                        .orElse(false)
+                && symptom.chart().isPresent();
+    }
+
+    private static boolean has(List<Symptom> symptoms, Grade grade) {
+        return symptoms.stream().anyMatch(each -> each.grade() == grade);
+    }
+
+    /**
+     * Until when missing evidence is awaited. An outage of the server does not use that time up.
+     */
+    private Instant deadline(Observation seen) {
+        Instant verified = seen.target().verifiedAt();
+        Duration delay =
+                seen.scope().endpoints().stream()
+                        .filter(each -> seen.scope().affected().contains(each.name().component()))
+                        .map(ChangeScope.Endpoint::delay)
+                        .reduce(
+                                round.intervals(1),
+                                BinaryOperator.maxBy(Comparator.naturalOrder()));
+        return Collections.max(
+                        List.of(
+                                verified.plus(round.settings().bakeTime()),
+                                verified.plus(delay).plus(round.intervals(EVIDENCE - 1)),
+                                round.observedSince()))
+                .plus(round.intervals(PATIENCE))
+                .plus(Observation.STORE_DELAY);
+    }
+
+    private static FlowSummary.Group summary(
+            Observation seen, CheckResult result, List<Symptom> symptoms) {
+        List<String> hosts =
+                seen.target().host().isEmpty() ? List.of() : List.of(seen.target().host());
+        Optional<Symptom> decisive =
+                symptoms.stream()
+                        .filter(each ->
+                                result == CheckResult.FAILED
+                                        || (each.isCertain()
+                                                && each.subject().code().isVolumeDrop())
+                                        || (result != CheckResult.PASSED && isLoss(each)))
+                        .findFirst();
+        if (decisive.isPresent()) {
+            return new FlowSummary.Group(released(decisive.get()), 1, hosts, decisive.get().text());
+        }
+        if (result == CheckResult.PASSED) {
+            return new FlowSummary.Group(FlowFinding.FLOWING, 1, hosts, FlowFinding.FLOWING_TEXT);
+        }
+        return seen.baseline().isEmpty()
+                ? new FlowSummary.Group(
+                        FlowFinding.NO_REPORTS,
+                        1,
+                        hosts,
+                        "there are no reports from before the change to compare with")
+                : new FlowSummary.Group(
+                        FlowFinding.NO_TRAFFIC, 1, hosts, "no data went through what changed");
+    }
+
+    /** The closest of the codes that a wave's summary has. */
+    private static FlowFinding released(Symptom symptom) {
+        FindingCode code = symptom.subject().code();
+        if (code.isVolumeDrop()) {
+            return FlowFinding.LOWER_VOLUME;
+        }
+        return switch (symptom.grade()) {
+            case BEFORE -> FlowFinding.FAILING_BEFORE;
+            case ELSEWHERE, PAUSE -> FlowFinding.FAILING_ELSEWHERE;
+            case SUSPECTED, UNCLEAR ->
+                    code == FindingCode.REPORTS_STOPPED
+                            ? FlowFinding.NO_REPORTS
+                            : FlowFinding.NO_TRAFFIC;
+            case FAIL ->
+                    switch (code) {
+                        case QUEUE_STALLED, QUEUE_GROWING -> FlowFinding.QUEUE_STALLED;
+                        case DATA_REFUSED, SOURCE_BROKEN -> FlowFinding.DATA_REFUSED;
+                        case CRASH_LOOP, REPORTS_STOPPED -> FlowFinding.REPORTS_STOPPED;
+                        default -> FlowFinding.EXPORTS_FAIL;
+                    };
+        };
+    }
+}

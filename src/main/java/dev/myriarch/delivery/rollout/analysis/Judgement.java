@@ -1,0 +1,35 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.flow.FlowSummary;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What one round says about one changed agent.
+ *
+ * @param result before the findings of its wave are known, and whether or not its bake time is over
+ * @param symptoms the most severe first
+ * @param shown the parts of the change that work on it
+ * @param missed the parts that it had traffic for before, and has not shown
+ * @param isYoung it has too few reports for some faults to show
+ * @param summary why it has this result, as the wave's summary shows it
+ */
+record Judgement(
+        CheckResult result,
+        List<Symptom> symptoms,
+        Set<String> shown,
+        Set<String> missed,
+        boolean isYoung,
+        FlowSummary.Group summary) {
+
+    boolean isSuspected() {
+        return symptoms.stream().anyMatch(each -> each.grade() == Symptom.Grade.SUSPECTED);
+    }
+
+    boolean isSilent() {
+        return symptoms.stream()
+                .anyMatch(each -> each.subject().code() == FindingCode.REPORTS_STOPPED);
+    }
+}

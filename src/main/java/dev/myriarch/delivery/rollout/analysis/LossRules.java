@@ -1,0 +1,251 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Measurement;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.Dropping;
+import dev.myriarch.fleet.dataflow.DroppingRule;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the receivers and exporters of one agent that lose data or fall behind. Pure. */
+record LossRules(RoundInput round, ControlGroup control) {
+    /** Reports are not in step, so the same outage can look this many times smaller on a peer. */
+    private static final double PEER_MARGIN = 3;
+
+    /** A loss that the agent had before explains twice as much, but at most this much more. */
+    private static final double MAX_EXPLAINED_INCREASE = 0.25;
+
+    /** Reports in which a queue must have grown. */
+    private static final int GROWTH_STEPS = 3;
+
+    /** With this much more input than before, a growing queue may be a burst. */
+    private static final double BURST = 1.5;
+
+    private static final String PARTIAL_SUCCESS = "Partial success response";
+
+    List<Symptom> of(Observation seen) {
+        List<Symptom> symptoms = new ArrayList<>();
+        for (ComponentSignal key : seen.after().endpoints()) {
+            problem(key, seen.after())
+                    .map(problem -> loss(seen, key, problem))
+                    .or(() -> growth(seen, key))
+                    .ifPresent(symptoms::add);
+        }
+        return symptoms;
+    }
+
+    private Optional<DroppingRule.Problem> problem(ComponentSignal key, AgentSeries reports) {
+        DataFlowRules rules = round.rules();
+        int limit =
+                key.component().kind() == FlowComponentKind.RECEIVER
+                        ? rules.maxRefusedPercent()
+                        : rules.maxFailedPercent();
+        return DroppingRule.problem(key, reports.samples(), Math.nextUp(limit / 100.0))
+                .filter(each ->
+                        each.reason() != Dropping.Reason.QUEUE_STALLED
+                                || rules.failOnStalledQueue());
+    }
+
+    private Symptom loss(Observation seen, ComponentSignal key, DroppingRule.Problem problem) {
+        Set<ComponentSignal> keys = seen.scope().keys(key);
+        SeriesKey metric = SeriesKey.of(SeriesKey.Field.LOSS, keys);
+        double earlier = earlierLoss(seen, keys);
+        Symptom fault =
+                describe(
+                        seen,
+                        key,
+                        problem,
+                        new Symptom.Chart(metric, 100 * earlier, 100 * problem.share(), 1));
+        if (problem.share() <= Math.min(2 * earlier, earlier + MAX_EXPLAINED_INCREASE)) {
+            return fault.graded(Grade.BEFORE, "it did so before the change");
+        }
+        if (seen.baseline().isEmpty() && seen.scope().kind() == ChangeScope.Kind.TELEMETRY) {
+            return fault.graded(Grade.BEFORE, "the change alters no pipeline");
+        }
+        Series.Period period =
+                new Series.Period(problem.since().toEpochMilli(), problem.until().toEpochMilli());
+        double own = seen.after().series(metric).over(period).mean();
+        Optional<Series.Period> before = baselinePeriod(seen);
+        ControlGroup.Shared shared =
+                control.shares(
+                        seen,
+                        List.of(
+                                metric,
+                                control.key(period),
+                                before.map(control::key),
+                                Math.round(own)),
+                        peer ->
+                                losesToo(
+                                        peer.stable().series(metric),
+                                        before,
+                                        period,
+                                        own / PEER_MARGIN));
+        // A rare source may lose its only batch: then there is no second report to wait for.
+        boolean isCertain =
+                problem.isConfirmed()
+                        || (!seen.after().hasDelivered(keys)
+                                && !round.now().isBefore(problem.until().plus(round.intervals(2))));
+        return isCertain || shared == ControlGroup.Shared.UNCHANGED
+                ? ControlGroup.graded(fault, shared)
+                : fault.graded(Grade.SUSPECTED, "");
+    }
+
+    /** A peer that was losing data long before says nothing about a new outage. */
+    private Optional<Boolean> losesToo(
+            Series loss, Optional<Series.Period> before, Series.Period period, double enough) {
+        boolean isChronic =
+                before.map(loss::over)
+                        .filter(each ->
+                                each.covers(round.millis(2))
+                                        && each.range(round.millis(1)).low() >= enough)
+                        .isPresent();
+        Series now = loss.over(period);
+        return isChronic || now.isEmpty() ? Optional.empty() : Optional.of(now.mean() >= enough);
+    }
+
+    private Optional<Series.Period> baselinePeriod(Observation seen) {
+        return seen.baseline()
+                .map(_ ->
+                        seen.before()
+                                .series(SeriesKey.CPU)
+                                .last(round.millis(Comparison.WINDOW))
+                                .period());
+    }
+
+    /**
+     * One request in flight is no stall, but items that were lost in the last report are a loss.
+     */
+    private double earlierLoss(Observation seen, Set<ComponentSignal> keys) {
+        return keys.stream()
+                .flatMap(key ->
+                        DroppingRule.problem(key, seen.before().samples(), Double.MIN_VALUE)
+                                .stream())
+                .filter(each ->
+                        each.isConfirmed()
+                                || (each.reason() != Dropping.Reason.QUEUE_STALLED
+                                        && each.until()
+                                                .equals(seen.before().samples().getLast().to())))
+                .mapToDouble(DroppingRule.Problem::share)
+                .max()
+                .orElse(0);
+    }
+
+    private static Symptom describe(
+            Observation seen,
+            ComponentSignal key,
+            DroppingRule.Problem problem,
+            Symptom.Chart chart) {
+        String error = seen.error(key.component());
+        String items = Figures.percent(problem.share()) + " of " + key.signal().text();
+        FindingCode code;
+        String effect;
+        if (problem.reason() == Dropping.Reason.QUEUE_STALLED) {
+            code = FindingCode.QUEUE_STALLED;
+            effect = key.signal().text() + " are queued and none are sent";
+        } else if (key.component().kind() == FlowComponentKind.RECEIVER) {
+            code = FindingCode.DATA_REFUSED;
+            effect = items + " refused";
+        } else if (error.startsWith(PARTIAL_SUCCESS)) {
+            code = FindingCode.ITEMS_REJECTED;
+            // The count comes from log records, which the collector samples.
+            effect = (problem.share() < 1 ? "at least " : "") + items + " rejected by the backend";
+        } else {
+            code = FindingCode.EXPORTS_FAIL;
+            effect = items + " dropped";
+        }
+        String text = key.component().id() + ": " + (error.isEmpty() ? "" : error + ", ") + effect;
+        return new Symptom(
+                Subject.of(code, key), Grade.FAIL, text, problem.since(), Optional.of(chart));
+    }
+
+    private Optional<Symptom> growth(Observation seen, ComponentSignal key) {
+        if (key.component().kind() != FlowComponentKind.EXPORTER
+                || !round.rules().failOnStalledQueue()) {
+            return Optional.empty();
+        }
+        Set<ComponentSignal> keys = seen.scope().keys(key);
+        SeriesKey metric = SeriesKey.of(SeriesKey.Field.QUEUE, keys);
+        Series run = risingRun(seen.after().series(metric));
+        if (run.points().size() < GROWTH_STEPS) {
+            return Optional.empty();
+        }
+        Series before = seen.before().series(metric);
+        double grown = grown(run);
+        double usual = before.last(round.millis(Comparison.WINDOW)).range(1).high();
+        double size = run.points().getLast().value();
+        if (size <= usual + 1) {
+            return Optional.empty();
+        }
+        double first = run.points().getFirst().value();
+        Symptom fault =
+                new Symptom(
+                        Subject.of(FindingCode.QUEUE_GROWING, key),
+                        Grade.FAIL,
+                        "%s: the queue of %s grew in every report, %s"
+                                .formatted(
+                                        key.component().id(),
+                                        key.signal().text(),
+                                        Figures.change(Measurement.Unit.QUEUE_SIZE, first, size)),
+                        run.period().start(),
+                        Optional.of(new Symptom.Chart(metric, before.last(1).mean(), size, 1)));
+        if (run.points().size() <= GROWTH_STEPS
+                || grown < AgentSeries.REQUESTS_IN_FLIGHT
+                || size < 2 * usual) {
+            return Optional.of(fault.graded(Grade.SUSPECTED, ""));
+        }
+        Series earlier = risingRun(before);
+        if (earlier.points().size() > GROWTH_STEPS
+                && grown(earlier) >= AgentSeries.REQUESTS_IN_FLIGHT) {
+            return Optional.of(fault.graded(Grade.BEFORE, "it did so before the change"));
+        }
+        ControlGroup.Shared shared =
+                control.shares(
+                        seen,
+                        List.of(metric, control.key(run.period()), Math.round(grown)),
+                        peer -> growsToo(peer.stable(), metric, run.period(), grown / PEER_MARGIN));
+        return Optional.of(
+                shared == ControlGroup.Shared.NO && hasMoreInput(seen, key, run.period())
+                        ? fault.graded(Grade.PAUSE, "its input has risen")
+                        : ControlGroup.graded(fault, shared));
+    }
+
+    private static Optional<Boolean> growsToo(
+            AgentSeries peer, SeriesKey metric, Series.Period period, double enough) {
+        Series queue = peer.series(metric).over(period);
+        return queue.isEmpty() || !peer.hasTraffic(metric.keys())
+                ? Optional.empty()
+                : Optional.of(queue.range(1).high() - queue.points().getFirst().value() >= enough);
+    }
+
+    private boolean hasMoreInput(Observation seen, ComponentSignal key, Series.Period period) {
+        SeriesKey input =
+                SeriesKey.items(
+                        seen.scope()
+                                .endpoint(key)
+                                .map(ChangeScope.Endpoint::related)
+                                .orElse(Set.of()));
+        double before = seen.before().series(input).last(round.millis(Comparison.WINDOW)).mean();
+        return before > 0 && seen.after().series(input).over(period).mean() > before * BURST;
+    }
+
+    /** The latest points of which each is above the one before. */
+    private static Series risingRun(Series queue) {
+        List<Series.Point> points = queue.points();
+        int first = Math.max(0, points.size() - 1);
+        while (first > 0 && points.get(first - 1).value() + 0.5 < points.get(first).value()) {
+            first--;
+        }
+        return new Series(points.subList(first, points.size()));
+    }
+
+    private static double grown(Series run) {
+        return run.points().getLast().value() - run.points().getFirst().value();
+    }
+}

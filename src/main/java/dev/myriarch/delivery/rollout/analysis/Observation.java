@@ -1,0 +1,89 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.ComponentError;
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.FlowHistory;
+import dev.myriarch.fleet.dataflow.FlowSample;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One changed agent in one round: its reports before and after the change. Confined to the round.
+ *
+ * @param history everything that it has reported with the change, across restarts
+ * @param after what its current collector process has reported
+ */
+record Observation(
+        AnalyzedTarget target,
+        ChangeScope scope,
+        Optional<FlowBaseline> baseline,
+        AgentSeries before,
+        List<FlowSample> history,
+        AgentSeries after,
+        Map<ComponentRef, ComponentError> errors,
+        List<CollectorLogEntry> logs) {
+
+    /** A report is stored about a second after it arrives. */
+    static final Duration STORE_DELAY = Duration.ofSeconds(2);
+
+    static Observation of(
+            AnalyzedTarget target,
+            ChangeScope scope,
+            Optional<FlowBaseline> baseline,
+            Optional<AgentFlow> flow,
+            List<CollectorLogEntry> logs) {
+        List<FlowSample> history = flow.map(each -> withChange(target, each)).orElse(List.of());
+        return new Observation(
+                target,
+                scope,
+                baseline,
+                baseline.map(each -> new AgentSeries(each.samples())).orElse(AgentSeries.NONE),
+                history,
+                new AgentSeries(FlowHistory.lastProcess(history)),
+                flow.map(AgentFlow::errors).orElse(Map.of()),
+                logs);
+    }
+
+    /** The old process reports once more when it stops, and that report does not count. */
+    static List<FlowSample> withChange(AnalyzedTarget target, AgentFlow flow) {
+        return flow.samples().stream()
+                .filter(each ->
+                        !each.processStart().isBefore(target.startedAt())
+                                || !each.from().isBefore(target.verifiedAt()))
+                .toList();
+    }
+
+    boolean isFirstJudgement() {
+        return target.status() == TargetStatus.VERIFYING;
+    }
+
+    /** Whether its current process has reported for this long. */
+    boolean covers(long millis) {
+        return !after.isEmpty() && after.series(SeriesKey.CPU).covers(millis);
+    }
+
+    /** The latest error of a component since the change, in short; may be empty. */
+    String error(ComponentRef component) {
+        // A receiver refuses data because of what follows it, so that error is the next best.
+        Stream<ComponentError> downstream =
+                errors.entrySet().stream()
+                        .filter(each ->
+                                component.kind() == FlowComponentKind.RECEIVER
+                                        && each.getKey().kind() == FlowComponentKind.PROCESSOR)
+                        .map(Map.Entry::getValue)
+                        .sorted(Comparator.comparing(ComponentError::at).reversed());
+        return Stream.concat(Stream.ofNullable(errors.get(component)), downstream)
+                .filter(each -> !each.at().isBefore(target.startedAt()))
+                .findFirst()
+                .map(each -> ExportErrors.cause(each.message()))
+                .orElse("");
+    }
+}

@@ -1,0 +1,129 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.fleet.dataflow.FlowSample;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out whether an agent's collector keeps restarting, or has stopped reporting. Pure. */
+record ProcessRules(RoundInput round, ControlGroup control) {
+    /** One restart is a reboot, or an operator. */
+    private static final int MIN_RESTARTS = 2;
+
+    /** Restarts count for this many intervals. */
+    private static final int MEMORY = 20;
+
+    /** A host that dies counts as connected for a while, and that is not the change's fault. */
+    private static final Duration DETECTION_OF_DEAD_HOSTS = Duration.ofMinutes(3);
+
+    /** Before a change, an earlier rollout and its rollback have restarted the collector too. */
+    static boolean isRestarting(List<FlowSample> history, Duration interval, Instant now) {
+        return restarts(history, now.minus(interval.multipliedBy(MEMORY))).size()
+                > MIN_RESTARTS + 1;
+    }
+
+    /** The starts of all processes but the first. */
+    private static List<Instant> restarts(List<FlowSample> history, Instant since) {
+        return history.stream()
+                .map(FlowSample::processStart)
+                .distinct()
+                .skip(1)
+                .filter(since::isBefore)
+                .toList();
+    }
+
+    Optional<Symptom> crashes(Observation seen) {
+        List<Instant> restarts =
+                restarts(seen.history(), round.now().minus(round.intervals(MEMORY)));
+        if (restarts.size() < MIN_RESTARTS) {
+            return Optional.empty();
+        }
+        Instant since = restarts.getFirst();
+        Symptom fault =
+                crash(
+                        "the collector has restarted %d times with the change"
+                                .formatted(restarts.size()),
+                        since);
+        if (seen.baseline().filter(FlowBaseline::wasRestarting).isPresent()) {
+            return Optional.of(fault.graded(Grade.BEFORE, "it did so before the change"));
+        }
+        Instant from = since.minus(round.intervals(1));
+        return Optional.of(
+                ControlGroup.graded(
+                        fault,
+                        control.shares(
+                                seen,
+                                List.of("restarts", from.getEpochSecond()),
+                                peer ->
+                                        Optional.of(peer.stable().samples())
+                                                .filter(samples -> !samples.isEmpty())
+                                                .map(samples ->
+                                                        restarts(samples, from).size()
+                                                                >= MIN_RESTARTS))));
+    }
+
+    private static Symptom crash(String text, Instant since) {
+        return new Symptom(
+                Subject.of(FindingCode.CRASH_LOOP, ""), Grade.FAIL, text, since, Optional.empty());
+    }
+
+    /** Empty if the agent's latest report with the change is current. */
+    Optional<Symptom> silence(Observation seen) {
+        AnalyzedTarget target = seen.target();
+        Instant heard =
+                seen.history().isEmpty() ? target.verifiedAt() : seen.history().getLast().to();
+        if (!seen.history().isEmpty() && !isOverdue(heard, 2)) {
+            return Optional.empty();
+        }
+        Subject subject = Subject.of(FindingCode.REPORTS_STOPPED, "");
+        boolean hasReported =
+                !seen.history().isEmpty()
+                        || seen.baseline().filter(FlowBaseline::wasReporting).isPresent();
+        String text =
+                hasReported
+                        ? "the collector's data flow reports stopped after the change"
+                        : "the collector sent no data flow reports before or after the change";
+        Symptom fault = new Symptom(subject, Grade.FAIL, text, heard, Optional.empty());
+        Instant expected = Collections.max(List.of(heard, round.observedSince()));
+        if (!isOverdue(expected, hasReported ? 3 : 2)) {
+            return Optional.of(fault.graded(Grade.SUSPECTED, ""));
+        }
+        if (!hasReported || !round.rules().failOnMissingReports()) {
+            return Optional.of(fault.graded(Grade.UNCLEAR, ""));
+        }
+        if (round.discardedAt().isAfter(heard) && !isOverdue(round.discardedAt(), 3)) {
+            return Optional.of(
+                    fault.graded(Grade.UNCLEAR, "the server was overloaded and discarded reports"));
+        }
+        if (target.presence().faultAt().filter(heard::isBefore).isPresent()) {
+            fault = crash("the collector became unhealthy and no longer reports", heard);
+        } else if (!seen.isFirstJudgement()
+                && round.now().isBefore(expected.plus(DETECTION_OF_DEAD_HOSTS))) {
+            return Optional.of(fault.graded(Grade.SUSPECTED, ""));
+        }
+        return Optional.of(
+                ControlGroup.graded(
+                        fault,
+                        control.shares(
+                                seen,
+                                List.of("silent", heard.getEpochSecond()),
+                                peer ->
+                                        Optional.of(peer.all().samples())
+                                                .filter(samples -> !samples.isEmpty())
+                                                .map(samples -> samples.getLast().to())
+                                                .filter(last ->
+                                                        last.isAfter(
+                                                                heard.minus(round.intervals(3))))
+                                                .map(last -> isOverdue(last, 2)))));
+    }
+
+    private boolean isOverdue(Instant last, int intervals) {
+        return round.now()
+                .isAfter(last.plus(round.intervals(intervals)).plus(Observation.STORE_DELAY));
+    }
+}

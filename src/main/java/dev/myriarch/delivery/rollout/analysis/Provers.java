@@ -1,0 +1,263 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.check.StartPermit;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+
+/**
+ * Decides which waiting targets may start. Each distinct change goes to one host first. While a
+ * part of it is unproven, further hosts with traffic through that part go one at a time. Confined
+ * to one round.
+ *
+ * @param proven {@link #key}s, with those of this round
+ * @param undecided changes with a started target that has no judgement that counts yet
+ */
+record Provers(
+        RoundInput round,
+        AnalysisSource source,
+        DistinctChanges changes,
+        Tally tally,
+        Set<String> proven,
+        Set<String> undecided) {
+
+    /** Hosts that may fail to show a part, or be skipped, before the rollout gives it up. */
+    private static final int MAX_TRIES = 3;
+
+    /** Targets of proven changes that are released by name while another change is being tried. */
+    private static final int MAX_RELEASED = 500;
+
+    private static final int PAGE = 200;
+    private static final int MAX_UNPROVEN = 20;
+
+    /** The part that says that a change has run on a host without a finding. */
+    static final String TRIED = "";
+
+    static String key(String change, String part) {
+        return change + " " + part;
+    }
+
+    StartPermit release(List<AnalyzedTarget> targets) {
+        StartPermit previous = round.previous().release();
+        if (round.wave() <= previous.throughWave()) {
+            return previous;
+        }
+        if (round.settings().mode() != RoundInput.Mode.ONE_FIRST) {
+            return new StartPermit(round.wave(), Set.of(), round.now());
+        }
+        Set<AgentId> provers = new HashSet<>();
+        List<AnalyzedTarget> free = new ArrayList<>();
+        boolean isOpen = true;
+        for (Map.Entry<String, List<AnalyzedTarget>> change :
+                byChange(targets, round.wave()).entrySet()) {
+            List<AnalyzedTarget> waiting =
+                    change.getValue().stream().filter(AnalyzedTarget::isWaiting).toList();
+            Optional<List<AnalyzedTarget>> candidates =
+                    candidates(change.getKey(), change.getValue(), waiting);
+            if (candidates.isEmpty()) {
+                free.addAll(available(waiting));
+            } else {
+                isOpen = false;
+                choose(candidates.get()).ifPresent(provers::add);
+            }
+        }
+        if (isOpen) {
+            return new StartPermit(round.wave(), Set.of(), round.now());
+        }
+        Instant since = previous.agents().containsAll(provers) ? previous.since() : round.now();
+        free.stream().limit(MAX_RELEASED).forEach(each -> provers.add(each.agent()));
+        return new StartPermit(previous.throughWave(), provers, since);
+    }
+
+    private Map<String, List<AnalyzedTarget>> byChange(
+            List<AnalyzedTarget> targets, int throughWave) {
+        return targets.stream()
+                .filter(each -> each.wave() <= throughWave)
+                .collect(
+                        Collectors.groupingBy(
+                                each -> changes.of(each.configs()).key(),
+                                TreeMap::new,
+                                Collectors.toList()));
+    }
+
+    /**
+     * The hosts of which one is to go next: none while one is under way, and empty if the change
+     * needs no further host on its own.
+     */
+    private Optional<List<AnalyzedTarget>> candidates(
+            String change, List<AnalyzedTarget> members, List<AnalyzedTarget> waiting) {
+        boolean isTried =
+                proven.contains(key(change, TRIED))
+                        || members.stream()
+                                        .filter(each ->
+                                                each.status() == TargetStatus.SKIPPED
+                                                        && each.state().startedAt().isPresent())
+                                        .count()
+                                >= MAX_TRIES;
+        if (waiting.isEmpty()) {
+            return Optional.empty();
+        }
+        List<AnalyzedTarget> available = available(waiting);
+        boolean isBusy = undecided.contains(change);
+        if (isBusy && !isTried) {
+            return Optional.of(List.of());
+        }
+        List<AnalyzedTarget> capable = capable(change, available);
+        if (isTried && capable.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(isBusy ? List.of() : capable.isEmpty() ? available : capable);
+    }
+
+    /** A target that waits for a maintenance window would hold up those whose window is open. */
+    private static List<AnalyzedTarget> available(List<AnalyzedTarget> waiting) {
+        return waiting.stream()
+                .filter(each -> each.presence().isOnline() && each.status() == TargetStatus.PENDING)
+                .sorted(Comparator.comparing(each -> !each.presence().needsFix()))
+                .toList();
+    }
+
+    /**
+     * Of the first page of targets that has any, those with traffic for the most unproven parts.
+     */
+    private List<AnalyzedTarget> capable(String change, List<AnalyzedTarget> waiting) {
+        List<AnalyzedTarget> open =
+                waiting.stream().filter(each -> !wanted(change, each).isEmpty()).toList();
+        for (List<AnalyzedTarget> page :
+                open.stream().gather(Gatherers.windowFixed(PAGE)).toList()) {
+            Map<AgentId, AgentFlow> flows =
+                    source.flows(page.stream().map(AnalyzedTarget::agent).toList());
+            Map<AnalyzedTarget, Long> parts = new LinkedHashMap<>();
+            for (AnalyzedTarget each : page) {
+                AgentSeries reports = AgentSeries.ofLastProcess(flows.get(each.agent()));
+                ChangeScope scope = changes.of(each.configs()).scope();
+                parts.put(
+                        each,
+                        wanted(change, each).stream()
+                                .filter(part -> scope.canShow(part, reports))
+                                .count());
+            }
+            // A host that needs a fix has lost its traffic, and is the one to show that it returns.
+            List<AnalyzedTarget> capable =
+                    page.stream()
+                            .filter(each ->
+                                    parts.getOrDefault(each, 0L) > 0
+                                            || (each.presence().needsFix()
+                                                    && !proven.contains(key(change, TRIED))))
+                            .sorted(
+                                    Comparator.comparing((AnalyzedTarget each) ->
+                                                    !each.presence().needsFix())
+                                            .thenComparing(each -> -parts.getOrDefault(each, 0L)))
+                            .toList();
+            if (!capable.isEmpty()) {
+                return capable;
+            }
+        }
+        return List.of();
+    }
+
+    private List<Part> wanted(String change, AnalyzedTarget target) {
+        return changes.of(target.configs()).scope().parts().stream()
+                .filter(part -> !proven.contains(key(change, part.name())))
+                .filter(part -> tally.misses(key(change, part.name())) < MAX_TRIES)
+                .toList();
+    }
+
+    /**
+     * A host that has not started after an interval waits for something else, so the next one goes.
+     */
+    private Optional<AgentId> choose(List<AnalyzedTarget> candidates) {
+        StartPermit previous = round.previous().release();
+        List<AgentId> agents = candidates.stream().map(AnalyzedTarget::agent).toList();
+        int chosen =
+                IntStream.range(0, agents.size())
+                        .filter(index -> previous.agents().contains(agents.get(index)))
+                        .findFirst()
+                        .orElse(-1);
+        boolean stays =
+                chosen >= 0 && round.now().isBefore(previous.since().plus(round.intervals(2)));
+        return agents.isEmpty()
+                ? Optional.empty()
+                : Optional.of(agents.get(stays ? chosen : (chosen + 1) % agents.size()));
+    }
+
+    /**
+     * A part that no agent has shown to work.
+     *
+     * @param isFinal no waiting target of any wave is going to show it; known only if the policy
+     *     asks
+     */
+    record Unproven(String part, String text, boolean isFinal) {}
+
+    List<Unproven> unproven(List<AnalyzedTarget> targets) {
+        Map<String, Unproven> all = new TreeMap<>();
+        List<AnalyzedTarget> changed =
+                targets.stream()
+                        .filter(each ->
+                                each.status() == TargetStatus.SUCCEEDED || each.runsChange())
+                        .toList();
+        byChange(changed, Integer.MAX_VALUE)
+                .forEach((change, members) -> {
+                    List<String> parts =
+                            proven.contains(key(change, TRIED))
+                                    ? unprovenParts(change, members)
+                                    : List.of();
+                    boolean isFinal =
+                            !parts.isEmpty()
+                                    && round.rules().pausesIfInconclusive()
+                                    && isFinal(change, targets);
+                    String reason =
+                            tally.reason(change).orElse("no changed agent had traffic for it");
+                    parts.forEach(part ->
+                            all.putIfAbsent(
+                                    part, new Unproven(part, part + ": " + reason, isFinal)));
+                });
+        return all.values().stream().limit(MAX_UNPROVEN).toList();
+    }
+
+    /** A version touches every part, also those that a fleet does not use: they are left out. */
+    private List<String> unprovenParts(String change, List<AnalyzedTarget> members) {
+        List<ChangeScope> scopes =
+                members.stream()
+                        .map(each -> changes.of(each.configs()))
+                        .distinct()
+                        .map(DistinctChanges.Distinct::scope)
+                        .toList();
+        List<String> parts =
+                scopes.stream()
+                        .flatMap(scope -> scope.parts().stream())
+                        .map(Part::name)
+                        .distinct()
+                        .toList();
+        boolean listsIdle =
+                scopes.getFirst().kind() != ChangeScope.Kind.PROCESS
+                        || parts.stream().noneMatch(part -> proven.contains(key(change, part)));
+        return parts.stream()
+                .filter(part -> !proven.contains(key(change, part)))
+                .filter(part -> listsIdle || tally.misses(key(change, part)) > 0)
+                .toList();
+    }
+
+    private boolean isFinal(String change, List<AnalyzedTarget> targets) {
+        List<AnalyzedTarget> waiting =
+                targets.stream()
+                        .filter(each -> each.isWaiting() && each.presence().isOnline())
+                        .filter(each -> changes.of(each.configs()).key().equals(change))
+                        .toList();
+        return !undecided.contains(change) && capable(change, waiting).isEmpty();
+    }
+}

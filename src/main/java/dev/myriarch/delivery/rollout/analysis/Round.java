@@ -1,0 +1,461 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.CheckFinding.Severity;
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.StartPermit;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
+import dev.myriarch.delivery.rollout.flow.FlowSummary;
+import dev.myriarch.delivery.rollout.flow.TargetFlow;
+import dev.myriarch.delivery.rollout.flow.WaveFlow;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * One round of the analysis: judges the changed agents page by page, and sums up. Confined to it.
+ */
+final class Round {
+    /** Histories that are in memory at once. */
+    private static final int PAGE = 200;
+
+    /** New results of one round, which are written in one transaction. */
+    private static final int MAX_RESULTS = 2_000;
+
+    /** While the rollout waits for reports, it has this many rounds in an interval. */
+    private static final int ROUNDS_PER_INTERVAL = 4;
+
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+
+    private final RoundInput input;
+    private final AnalysisSource source;
+    private final DistinctChanges changes;
+    private final List<AnalyzedTarget> targets;
+    private final List<AnalyzedTarget> changed;
+    private final int firstWave;
+    private final Tally tally = new Tally();
+    private final List<CheckFinding> failures = new ArrayList<>();
+    private final List<Judged> candidates = new ArrayList<>();
+    private final Set<String> proven;
+    private final Set<String> undecided = new HashSet<>();
+    private Settled settled;
+    private Instant nextBakeEnd = Instant.MAX;
+    private boolean hasMore;
+
+    /** The agents that have passed and show nothing, and their sum. */
+    record Settled(Instant at, Set<AgentId> agents, Tally tally) {}
+
+    /** An agent whose result may be news; it depends on which findings the round raises. */
+    private record Judged(
+            AnalyzedTarget target, String change, Judgement judgement, FlowSummary summary) {}
+
+    Round(
+            RoundInput input,
+            AnalysisSource source,
+            DistinctChanges changes,
+            List<AnalyzedTarget> targets) {
+        this.input = input;
+        this.source = source;
+        this.changes = changes;
+        this.targets = targets;
+        changed =
+                targets.stream()
+                        .filter(each -> each.runsChange() && each.presence().isOnline())
+                        .toList();
+        firstWave = targets.stream().mapToInt(AnalyzedTarget::wave).min().orElse(0);
+        proven = new HashSet<>(input.previous().proven());
+        settled = new Settled(input.now(), new HashSet<>(), new Tally());
+    }
+
+    Settled settled() {
+        return settled;
+    }
+
+    /**
+     * @param known agents that need not be judged again yet
+     */
+    RoundResult run(Optional<Settled> known) {
+        known.ifPresent(each -> settled = each);
+        List<AnalyzedTarget> due =
+                changed.stream().filter(each -> !settled.agents().contains(each.agent())).toList();
+        if (!due.isEmpty()) {
+            ControlGroup control = controlGroup();
+            due.stream().gather(Gatherers.windowFixed(PAGE)).forEach(page -> judge(page, control));
+        }
+        addUnjudged();
+        tally.addAll(settled.tally());
+
+        List<CheckFinding> found = new ArrayList<>(failures);
+        found.addAll(tally.raised());
+        found.addAll(senders());
+        List<CheckFinding> findings =
+                Findings.next(input.previous().findings(), found, this::hasEnded);
+        if (input.isWatch()) {
+            return new RoundResult(input.previous().with(findings), Map.of(), List.of());
+        }
+        List<TargetFlow> results = results(findings);
+        Provers provers = new Provers(input, source, changes, tally, proven, undecided);
+        List<Provers.Unproven> unproven = provers.unproven(targets);
+        List<CheckFinding> all = withUnproven(findings, unproven);
+        Analysis.Progress progress = progress();
+        // A suspicion about an earlier wave holds the next one, as a finding does.
+        boolean isHeld =
+                all.stream().anyMatch(CheckFinding::pauses)
+                        || !failures.isEmpty()
+                        || (progress.suspectedSince().isPresent() && progress.pending() > 0);
+        StartPermit release = isHeld ? input.previous().release() : provers.release(targets);
+        return new RoundResult(
+                new Analysis(
+                        new Analysis.Schedule(nextAt(progress, release), input.observedSince()),
+                        progress,
+                        release,
+                        all,
+                        proven,
+                        unproven.stream().map(Provers.Unproven::text).toList()),
+                waves(all),
+                results);
+    }
+
+    private ControlGroup controlGroup() {
+        List<AgentId> unchanged = source.unchanged();
+        List<AnalyzedTarget> others =
+                changed.stream()
+                        .sorted(Comparator.comparing(AnalyzedTarget::startedAt))
+                        .limit(AnalysisSource.MAX_PEERS)
+                        .toList();
+        List<AgentId> all =
+                Stream.concat(unchanged.stream(), others.stream().map(AnalyzedTarget::agent))
+                        .toList();
+        Map<AgentId, AgentFlow> flows = source.flows(all);
+        Map<AgentId, List<CollectorLogEntry>> logs = source.logs(all, logsSince());
+        List<ControlGroup.Peer> control = new ArrayList<>();
+        for (AgentId agent : unchanged) {
+            AgentFlow flow = flows.get(agent);
+            if (flow != null) {
+                AgentSeries reports = new AgentSeries(flow.samples());
+                control.add(
+                        new ControlGroup.Peer(
+                                agent,
+                                reports,
+                                reports,
+                                false,
+                                logs.getOrDefault(agent, List.of())));
+            }
+        }
+        List<ControlGroup.Peer> peers = new ArrayList<>();
+        for (AnalyzedTarget each : others) {
+            AgentFlow flow = flows.get(each.agent());
+            if (flow != null) {
+                peers.add(
+                        new ControlGroup.Peer(
+                                each.agent(),
+                                new AgentSeries(flow.samples()),
+                                new AgentSeries(Observation.withChange(each, flow)),
+                                each.status() == TargetStatus.SUCCEEDED,
+                                logs.getOrDefault(each.agent(), List.of())));
+            }
+        }
+        return new ControlGroup(control, peers, input.intervals(1));
+    }
+
+    private Instant logsSince() {
+        return input.now().minus(input.intervals(Comparison.WINDOW));
+    }
+
+    private void judge(List<AnalyzedTarget> page, ControlGroup control) {
+        List<AgentId> agents = page.stream().map(AnalyzedTarget::agent).toList();
+        Map<AgentId, FlowBaseline> baselines = source.baselines(agents);
+        Map<AgentId, AgentFlow> flows = source.flows(agents);
+        Map<AgentId, List<CollectorLogEntry>> logs = source.logs(agents, logsSince());
+        Judge judge = new Judge(input, control);
+        for (AnalyzedTarget target : page) {
+            DistinctChanges.Distinct change = changes.of(target.configs());
+            Observation seen =
+                    Observation.of(
+                            target,
+                            change.scope(),
+                            Optional.ofNullable(baselines.get(target.agent())),
+                            Optional.ofNullable(flows.get(target.agent())),
+                            logs.getOrDefault(target.agent(), List.of()));
+            add(seen, change.key(), judge.judge(seen, isProven(change)), control);
+        }
+    }
+
+    private boolean isProven(DistinctChanges.Distinct change) {
+        return change.scope().parts().stream()
+                .allMatch(part ->
+                        input.previous().proven().contains(Provers.key(change.key(), part.name())));
+    }
+
+    private void add(Observation seen, String change, Judgement judgement, ControlGroup control) {
+        AnalyzedTarget target = seen.target();
+        FlowSummary summary = Summaries.of(seen, judgement, input.millis(Comparison.WINDOW));
+        boolean isNews = !input.isWatch() && isNews(target, change, judgement);
+        if (isNews && candidates.size() >= MAX_RESULTS) {
+            hasMore = true;
+        }
+        boolean isSettled =
+                !isNews
+                        && !seen.isFirstJudgement()
+                        && !judgement.isYoung()
+                        && judgement.symptoms().stream().noneMatch(Symptom::needsAttention);
+        Tally sum = isSettled ? settled.tally() : tally;
+        if (isSettled) {
+            settled.agents().add(target.agent());
+        }
+        // After completion, one host with a problem of its own says little about the change.
+        Tally.Cohort cohort = new Tally.Cohort(input.isWatch() ? firstWave : target.wave(), change);
+        sum.add(cohort, seen, judgement);
+        for (Symptom symptom : judgement.symptoms()) {
+            Function<Boolean, CheckFinding> finding =
+                    withFigures ->
+                            Findings.of(
+                                    seen,
+                                    symptom,
+                                    severity(symptom),
+                                    cohort.wave(),
+                                    symptom.chart()
+                                            .filter(_ -> withFigures)
+                                            .map(chart ->
+                                                    Findings.measure(seen, chart, control, input)));
+            if (symptom.isCertain() && severity(symptom) == Severity.FAIL) {
+                failures.add(
+                        finding.apply(
+                                failures.stream()
+                                        .noneMatch(
+                                                each -> each.subject().equals(symptom.subject()))));
+            } else if (symptom.isCertain()
+                    && (judgement.result() != CheckResult.FAILED || input.isWatch())) {
+                sum.addCertain(cohort, symptom.subject(), finding);
+            }
+        }
+        if (judgement.result() != CheckResult.PENDING) {
+            sum.addSummary(target.wave(), summary);
+        }
+        if (isNews && !hasMore) {
+            candidates.add(new Judged(target, change, judgement, summary));
+        } else if (seen.isFirstJudgement()) {
+            undecided.add(change);
+        }
+        if (!isBaked(target)) {
+            nextBakeEnd = Collections.min(List.of(nextBakeEnd, bakeEnd(target)));
+        }
+    }
+
+    /** Whether the judgement may change the target, its stored result, or what is proven. */
+    private boolean isNews(AnalyzedTarget target, String change, Judgement judgement) {
+        if (judgement.result() == CheckResult.FAILED || judgement.result() == CheckResult.PENDING) {
+            return judgement.result() == CheckResult.FAILED;
+        }
+        TargetFlow.Verdict verdict = verdict(target, judgement, input.previous().pausing());
+        boolean isStored = target.outcome().equals(Optional.of(verdict.outcome()));
+        if (verdict == TargetFlow.Verdict.SUSPECT) {
+            return !isStored;
+        }
+        boolean provesMore =
+                proves(target)
+                        && Stream.concat(Stream.of(Provers.TRIED), judgement.shown().stream())
+                                .anyMatch(part -> !proven.contains(Provers.key(change, part)));
+        return provesMore
+                || (isBaked(target) && (target.status() == TargetStatus.VERIFYING || !isStored));
+    }
+
+    /**
+     * The policy has chosen the first wave to take the risk, so it does not wait a second bake
+     * time.
+     */
+    private boolean proves(AnalyzedTarget target) {
+        return isBaked(target) || target.wave() == firstWave;
+    }
+
+    private Severity severity(Symptom symptom) {
+        if (input.isWatch()) {
+            return Severity.REGRESSION;
+        }
+        return symptom.grade() == Symptom.Grade.FAIL ? Severity.FAIL : Severity.PAUSE;
+    }
+
+    /** Targets that have failed or are not connected keep their stored result. */
+    private void addUnjudged() {
+        List<AnalyzedTarget> stored = new ArrayList<>();
+        for (AnalyzedTarget each : targets) {
+            boolean isJudged = each.runsChange() && each.presence().isOnline();
+            if (!isJudged && each.runsChange()) {
+                tally.addUnheard(input.isWatch() ? firstWave : each.wave());
+            }
+            if (!isJudged && each.status().isOpen() && !each.isWaiting()) {
+                undecided.add(changes.of(each.configs()).key());
+            }
+            if (!isJudged && each.outcome().isPresent() && !each.isWaiting() && !input.isWatch()) {
+                stored.add(each);
+            }
+        }
+        for (List<AnalyzedTarget> page :
+                stored.stream().gather(Gatherers.windowFixed(PAGE)).toList()) {
+            Map<AgentId, FlowSummary> results =
+                    source.results(page.stream().map(AnalyzedTarget::agent).toList());
+            page.forEach(each ->
+                    tally.addSummary(
+                            each.wave(), results.getOrDefault(each.agent(), FlowSummary.EMPTY)));
+        }
+    }
+
+    private List<CheckFinding> senders() {
+        return changed.stream()
+                .min(Comparator.comparing(AnalyzedTarget::startedAt))
+                .map(first ->
+                        Findings.ofSenders(
+                                source.senders(
+                                        changed.stream().map(AnalyzedTarget::agent).toList(),
+                                        first.startedAt()),
+                                input.isWatch() ? Severity.REGRESSION : Severity.PAUSE,
+                                first.wave()))
+                .orElse(List.of());
+    }
+
+    private boolean hasEnded(CheckFinding earlier) {
+        return earlier.subject().code() == FindingCode.UNPROVEN || tally.hasEnded(earlier);
+    }
+
+    private List<CheckFinding> withUnproven(
+            List<CheckFinding> findings, List<Provers.Unproven> unproven) {
+        List<CheckFinding> all = new ArrayList<>(findings);
+        for (Provers.Unproven each : unproven) {
+            Subject subject = Subject.of(FindingCode.UNPROVEN, each.part());
+            Optional<CheckFinding> earlier =
+                    input.previous().findings().stream()
+                            .filter(known -> known.subject().equals(subject))
+                            .findFirst();
+            if (earlier.map(CheckFinding::isOpen).orElse(each.isFinal())) {
+                all.add(
+                        earlier.orElseGet(() ->
+                                CheckFinding.of(
+                                        subject,
+                                        Severity.PAUSE,
+                                        "no agent can prove " + each.text(),
+                                        new CheckFinding.Extent(
+                                                Math.max(0, input.wave()),
+                                                input.now(),
+                                                0,
+                                                List.of()))));
+            }
+        }
+        return all;
+    }
+
+    /** Also notes what the agents have proven that no open finding is about. */
+    private List<TargetFlow> results(List<CheckFinding> findings) {
+        List<CheckFinding> open = findings.stream().filter(CheckFinding::pauses).toList();
+        List<TargetFlow> results = new ArrayList<>();
+        for (Judged each : candidates) {
+            AnalyzedTarget target = each.target();
+            TargetFlow.Verdict verdict = verdict(target, each.judgement(), open);
+            boolean isClean =
+                    verdict == TargetFlow.Verdict.PASS || verdict == TargetFlow.Verdict.UNPROVEN;
+            if (isClean && proves(target)) {
+                proven.add(Provers.key(each.change(), Provers.TRIED));
+                each.judgement()
+                        .shown()
+                        .forEach(part -> proven.add(Provers.key(each.change(), part)));
+            } else {
+                undecided.add(each.change());
+            }
+            if (!isClean || isBaked(target)) {
+                results.add(
+                        new TargetFlow(
+                                target.agent(), target.state().attempt(), verdict, each.summary()));
+            }
+        }
+        return results;
+    }
+
+    private static TargetFlow.Verdict verdict(
+            AnalyzedTarget target, Judgement judgement, List<CheckFinding> open) {
+        if (judgement.result() == CheckResult.FAILED) {
+            return TargetFlow.Verdict.FAIL;
+        }
+        for (CheckFinding finding : open) {
+            Subject subject = Tally.family(finding.subject());
+            if (subject.code() == FindingCode.SENDERS_FAILING
+                    || judgement.symptoms().stream()
+                            .anyMatch(each -> Tally.family(each.subject()).equals(subject))) {
+                return TargetFlow.Verdict.SUSPECT;
+            }
+        }
+        // An agent that has passed stays so when its traffic ends.
+        return judgement.result() == CheckResult.PASSED
+                        || target.outcome().equals(Optional.of(Outcome.PASSED))
+                ? TargetFlow.Verdict.PASS
+                : TargetFlow.Verdict.UNPROVEN;
+    }
+
+    private boolean isBaked(AnalyzedTarget target) {
+        return target.status() == TargetStatus.SUCCEEDED || !input.now().isBefore(bakeEnd(target));
+    }
+
+    private Instant bakeEnd(AnalyzedTarget target) {
+        return target.verifiedAt().plus(input.settings().bakeTime());
+    }
+
+    /** In a large fleet some agent is always suspected, so that holds a wave only for a while. */
+    private Analysis.Progress progress() {
+        int judged = Math.max(tally.judged(), input.previous().progress().judged());
+        int young = tally.young() + (hasMore ? 1 : 0);
+        if (young > 0 || tally.suspected() == 0) {
+            return new Analysis.Progress(judged, young, Optional.empty());
+        }
+        Instant since = input.previous().progress().suspectedSince().orElse(input.now());
+        boolean waits = input.now().isBefore(since.plus(input.intervals(Judge.SUSPICION)));
+        return new Analysis.Progress(judged, waits ? tally.suspected() : 0, Optional.of(since));
+    }
+
+    private Instant nextAt(Analysis.Progress progress, StartPermit release) {
+        boolean waits =
+                progress.pending() > 0
+                        || release.throughWave() < input.wave()
+                        || targets.stream().anyMatch(each -> each.status().isRunning());
+        Duration pause =
+                waits ? input.intervals(1).dividedBy(ROUNDS_PER_INTERVAL) : input.intervals(1);
+        Instant next = Collections.min(List.of(input.now().plus(pause), nextBakeEnd));
+        return hasMore
+                ? input.now().plusMillis(1)
+                : Collections.max(List.of(next, input.now().plus(MIN_PAUSE)));
+    }
+
+    private Map<Integer, WaveFlow> waves(List<CheckFinding> findings) {
+        Map<Integer, WaveFlow> waves = new HashMap<>();
+        tally.summaries()
+                .forEach((wave, summary) ->
+                        waves.put(
+                                wave,
+                                new WaveFlow(
+                                        findings.stream()
+                                                .filter(each ->
+                                                        each.pauses()
+                                                                && each.extent().wave() == wave)
+                                                .filter(each ->
+                                                        each.subject().code().isVolumeDrop())
+                                                .map(CheckFinding::text)
+                                                .findFirst(),
+                                        summary)));
+        return waves;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The rollout as one round of the analysis sees it.
+ *
+ * @param wave the last wave whose targets may start; -1 before the first has begun
+ * @param discardedAt when a replica last discarded or delayed reports
+ */
+public record RoundInput(
+        Settings settings, Analysis previous, int wave, Instant discardedAt, Instant now) {
+
+    /**
+     * @param interval between two reports of an agent
+     */
+    public record Settings(DataFlowRules rules, Duration interval, Duration bakeTime, Mode mode) {}
+
+    public enum Mode {
+        /** Each distinct change is tried on one host first. */
+        ONE_FIRST,
+        /** The waves alone decide who starts, as in a revert. */
+        WAVES_ONLY,
+        /** The rollout has completed: findings are regressions, and targets stay as they are. */
+        WATCH
+    }
+
+    DataFlowRules rules() {
+        return settings.rules();
+    }
+
+    Duration intervals(int count) {
+        return settings.interval().multipliedBy(count);
+    }
+
+    long millis(int intervals) {
+        return intervals(intervals).toMillis();
+    }
+
+    boolean isWatch() {
+        return settings.mode() == Mode.WATCH;
+    }
+
+    /** Since when the server has been there to receive reports. */
+    Instant observedSince() {
+        return previous.schedule().isOverdue(now) && !isWatch()
+                ? now
+                : previous.schedule().observedSince();
+    }
+}

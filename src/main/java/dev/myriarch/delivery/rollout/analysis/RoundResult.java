@@ -1,0 +1,21 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.flow.TargetFlow;
+import dev.myriarch.delivery.rollout.flow.WaveFlow;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a round of the analysis found.
+ *
+ * @param waves the summary of each wave that has changed agents, by its index
+ * @param targets those whose result is new
+ */
+public record RoundResult(
+        Analysis analysis, Map<Integer, WaveFlow> waves, List<TargetFlow> targets) {
+    public RoundResult {
+        waves = Map.copyOf(waves);
+        targets = List.copyOf(targets);
+    }
+}

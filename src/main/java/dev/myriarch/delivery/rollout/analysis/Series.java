@@ -1,0 +1,141 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One metric of one agent over time. Immutable.
+ *
+ * @param points oldest first
+ */
+record Series(List<Point> points) {
+    /** Reports are not exactly one interval apart, so a period may be this much shorter. */
+    private static final double TOLERANCE = 0.85;
+
+    /**
+     * The value is {@code amount / base}: items per second, or output per input.
+     *
+     * @param from milliseconds since the epoch, as is {@code to}
+     */
+    record Point(long from, long to, double amount, double base) {
+        long span() {
+            return to - from;
+        }
+
+        double value() {
+            return base > 0 ? amount / base : 0;
+        }
+    }
+
+    /** Milliseconds since the epoch. */
+    record Period(long from, long to) {
+        Instant start() {
+            return Instant.ofEpochMilli(from);
+        }
+    }
+
+    record Range(double low, double high) {}
+
+    /** Whether there is nothing to take a mean of. */
+    boolean isEmpty() {
+        return base() <= 0;
+    }
+
+    /** Zero if it is empty. */
+    double mean() {
+        return isEmpty() ? 0 : amount() / base();
+    }
+
+    double amount() {
+        double sum = 0;
+        for (Point point : points) {
+            sum += point.amount;
+        }
+        return sum;
+    }
+
+    double base() {
+        double sum = 0;
+        for (Point point : points) {
+            sum += point.base;
+        }
+        return sum;
+    }
+
+    /** The milliseconds that the points cover, without the gaps between them. */
+    long span() {
+        long sum = 0;
+        for (Point point : points) {
+            sum += point.span();
+        }
+        return sum;
+    }
+
+    boolean covers(long millis) {
+        return span() >= millis * TOLERANCE;
+    }
+
+    /** The series must have a point. */
+    Period period() {
+        return new Period(points.getFirst().from, points.getLast().to);
+    }
+
+    /** The latest points that together cover this time, or all. */
+    Series last(long millis) {
+        return new Series(points.subList(Math.max(0, start(points.size(), millis)), points.size()));
+    }
+
+    /** Where a period of this length starts that ends before {@code end}; -1 if none fits. */
+    private int start(int end, long millis) {
+        long covered = 0;
+        for (int index = end - 1; index >= 0; index--) {
+            covered += points.get(index).span();
+            if (covered >= millis * TOLERANCE) {
+                return index;
+            }
+        }
+        return -1;
+    }
+
+    /** The lowest and the highest mean of all periods of this length. */
+    Range range(long millis) {
+        double low = Double.MAX_VALUE;
+        double high = -1;
+        for (int end = points.size(); end > 0; end--) {
+            int start = start(end, millis);
+            Series part = new Series(points.subList(Math.max(0, start), end));
+            if (start >= 0 && !part.isEmpty()) {
+                low = Math.min(low, part.mean());
+                high = Math.max(high, part.mean());
+            }
+        }
+        return high < 0 ? new Range(mean(), mean()) : new Range(low, high);
+    }
+
+    /** The parts of the points that lie in a period. */
+    Series over(Period period) {
+        List<Point> parts = new ArrayList<>();
+        for (Point point : points) {
+            long from = Math.max(point.from, period.from);
+            long to = Math.min(point.to, period.to);
+            if (from < to) {
+                double share = (double) (to - from) / point.span();
+                parts.add(new Point(from, to, point.amount * share, point.base * share));
+            }
+        }
+        return new Series(parts);
+    }
+
+    /**
+     * As {@link #over}, but preferably only whole points: agents report at different moments, and a
+     * point that reaches out of the period blurs a step at its edge.
+     */
+    Series within(Period period) {
+        List<Point> whole =
+                points.stream()
+                        .filter(each -> each.from >= period.from && each.to <= period.to)
+                        .toList();
+        return whole.size() > 1 ? new Series(whole) : over(period);
+    }
+}

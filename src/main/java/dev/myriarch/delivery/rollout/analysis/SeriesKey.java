@@ -1,0 +1,46 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.check.Measurement;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import java.util.Set;
+
+/**
+ * Selects one series from an agent's reports.
+ *
+ * @param keys the components that are summed. It holds both names of a renamed component, so the
+ *     same metric fits changed and unchanged agents
+ * @param per if not empty, the series is divided by the items of these components
+ */
+record SeriesKey(Field field, Set<ComponentSignal> keys, Set<ComponentSignal> per) {
+    static final SeriesKey MEMORY = of(Field.MEMORY, Set.of());
+    static final SeriesKey CPU = of(Field.CPU, Set.of());
+
+    enum Field {
+        /** Items a second that reached the component, whether or not they got through. */
+        ITEMS(Measurement.Unit.ITEMS_PER_SECOND),
+        /** The percentage of its items that did not get through; 100 while its queue is stuck. */
+        LOSS(Measurement.Unit.PERCENT),
+        QUEUE(Measurement.Unit.QUEUE_SIZE),
+        MEMORY(Measurement.Unit.BYTES),
+        CPU(Measurement.Unit.CORES);
+
+        final Measurement.Unit unit;
+
+        Field(Measurement.Unit unit) {
+            this.unit = unit;
+        }
+    }
+
+    static SeriesKey of(Field field, Set<ComponentSignal> keys) {
+        return new SeriesKey(field, keys, Set.of());
+    }
+
+    static SeriesKey items(Set<ComponentSignal> keys) {
+        return of(Field.ITEMS, keys);
+    }
+
+    /** Whether the series rises and falls with traffic that the change has no influence on. */
+    boolean followsTraffic() {
+        return per.isEmpty() && field != Field.MEMORY;
+    }
+}

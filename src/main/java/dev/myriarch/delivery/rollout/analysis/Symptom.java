@@ -1,0 +1,59 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Something that one agent shows with a change. The symptoms of a wave's agents make a finding.
+ *
+ * @param chart the series behind it
+ */
+record Symptom(Subject subject, Grade grade, String text, Instant since, Optional<Chart> chart) {
+
+    /** From the most to the least severe. */
+    enum Grade {
+        /** The target fails. */
+        FAIL,
+        /** An operator has to decide, if enough agents have it. */
+        PAUSE,
+        /** The next reports will tell. */
+        SUSPECTED,
+        /** The reports cannot tell: it neither raises a finding nor ends one. */
+        UNCLEAR,
+        /** The agent had it before the change. */
+        BEFORE,
+        /** Agents without the change have it too. */
+        ELSEWHERE
+    }
+
+    /**
+     * @param factor see {@link Measurement#factor}
+     */
+    record Chart(SeriesKey metric, double before, double after, double factor) {}
+
+    Symptom graded(Grade next, String why) {
+        return new Symptom(subject, next, why.isEmpty() ? text : text + "; " + why, since, chart);
+    }
+
+    boolean isCertain() {
+        return grade == Grade.FAIL || grade == Grade.PAUSE;
+    }
+
+    boolean isExcused() {
+        return grade == Grade.BEFORE || grade == Grade.ELSEWHERE;
+    }
+
+    boolean isAbout(Set<ComponentSignal> keys) {
+        return keys.stream()
+                .anyMatch(key ->
+                        subject.component().equals(Optional.of(key.component()))
+                                && subject.signal().map(key.signal()::equals).orElse(true));
+    }
+
+    boolean needsAttention() {
+        return grade == Grade.FAIL || grade == Grade.SUSPECTED;
+    }
+}

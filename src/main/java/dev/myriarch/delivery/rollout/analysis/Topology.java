@@ -1,0 +1,240 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.lib.base.GoDuration;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlException;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlNode;
+import dev.myriarch.lib.yaml.YamlReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The pipelines of one collector configuration, followed through connectors. Immutable. */
+final class Topology {
+    static final Topology EMPTY = new Topology(Value.emptyMapping());
+
+    /** They deliver nothing, and {@code nop} receives nothing. */
+    private static final Set<String> INERT = Set.of("debug", "logging", "nop");
+
+    /** Settings with which a component holds items back, besides the batch processor's timeout. */
+    private static final Set<String> DELAYS =
+            Set.of(
+                    "flush_timeout",
+                    "decision_wait",
+                    "wait_duration",
+                    "metrics_flush_interval",
+                    "interval");
+
+    private static final Duration MAX_DELAY = Duration.ofMinutes(10);
+
+    private final Value config;
+    private final List<Pipeline> pipelines = new ArrayList<>();
+
+    /** Connectors stand among its receivers and exporters, with their own kind. */
+    record Pipeline(
+            String name,
+            FlowSignal signal,
+            List<ComponentRef> inputs,
+            List<ComponentRef> processors,
+            List<ComponentRef> outputs) {
+        List<ComponentRef> members() {
+            return Stream.of(inputs, processors, outputs).flatMap(List::stream).toList();
+        }
+    }
+
+    private Topology(Value config) {
+        this.config = config;
+        new TreeMap<>(config.at("service").at("pipelines").entriesOrEmpty())
+                .forEach((name, each) ->
+                        FlowSignal.parse(type(name))
+                                .ifPresent(signal ->
+                                        pipelines.add(
+                                                new Pipeline(
+                                                        name,
+                                                        signal,
+                                                        refs(each, FlowComponentKind.RECEIVER),
+                                                        refs(each, FlowComponentKind.PROCESSOR),
+                                                        refs(each, FlowComponentKind.EXPORTER)))));
+    }
+
+    /** {@link #EMPTY} for a text that is no configuration. */
+    static Topology of(byte[] text) {
+        try {
+            List<YamlNode> documents = YamlReader.read(text, YamlLimits.defaults());
+            return documents.isEmpty() ? EMPTY : new Topology(documents.getFirst().toValue());
+        } catch (YamlException _) {
+            return EMPTY;
+        }
+    }
+
+    private List<ComponentRef> refs(Value pipeline, FlowComponentKind kind) {
+        Set<String> connectors = config.at("connectors").entriesOrEmpty().keySet();
+        return pipeline.at(kind.text() + "s").textsOrEmpty().stream()
+                .map(id ->
+                        new ComponentRef(
+                                kind != FlowComponentKind.PROCESSOR && connectors.contains(id)
+                                        ? FlowComponentKind.CONNECTOR
+                                        : kind,
+                                id))
+                .toList();
+    }
+
+    static String type(String id) {
+        int slash = id.indexOf('/');
+        return slash < 0 ? id : id.substring(0, slash);
+    }
+
+    static boolean isInert(ComponentRef component) {
+        return INERT.contains(type(component.id()));
+    }
+
+    Value config() {
+        return config;
+    }
+
+    List<Pipeline> pipelines() {
+        return pipelines;
+    }
+
+    Value settings(ComponentRef component) {
+        return config.at(component.kind().text() + "s").at(component.id());
+    }
+
+    /** The extensions that a component names in its settings, such as its authenticator. */
+    List<ComponentRef> extensionsOf(ComponentRef component) {
+        Set<String> known = config.at("extensions").entriesOrEmpty().keySet();
+        return leaves(settings(component)).values().stream()
+                .flatMap(each ->
+                        each instanceof Value.Text(String id) && known.contains(id)
+                                ? Stream.of(new ComponentRef(FlowComponentKind.EXTENSION, id))
+                                : Stream.empty())
+                .toList();
+    }
+
+    /** Every receiver and exporter with each of its signals. */
+    SortedSet<ComponentSignal> endpoints() {
+        SortedSet<ComponentSignal> all = new TreeSet<>();
+        for (Pipeline pipeline : pipelines) {
+            all.addAll(endpoints(pipeline, pipeline.inputs()));
+            all.addAll(endpoints(pipeline, pipeline.outputs()));
+        }
+        return all;
+    }
+
+    private static List<ComponentSignal> endpoints(Pipeline pipeline, List<ComponentRef> members) {
+        return members.stream()
+                .filter(each -> each.kind() != FlowComponentKind.CONNECTOR && !isInert(each))
+                .map(each -> new ComponentSignal(each, pipeline.signal()))
+                .toList();
+    }
+
+    /** The receivers whose items reach a pipeline. */
+    SortedSet<ComponentSignal> sources(Pipeline pipeline) {
+        return endpoints(
+                reach(List.of(pipeline), Pipeline::inputs, Pipeline::outputs), Pipeline::inputs);
+    }
+
+    /** The exporters that the items of a pipeline reach. */
+    SortedSet<ComponentSignal> destinations(Pipeline pipeline) {
+        return endpoints(
+                reach(List.of(pipeline), Pipeline::outputs, Pipeline::inputs), Pipeline::outputs);
+    }
+
+    /** The receivers whose items reach one of these exporters. */
+    SortedSet<ComponentSignal> sources(Set<ComponentSignal> exporters) {
+        return endpoints(upstream(exporters), Pipeline::inputs);
+    }
+
+    /** How long the components on the way to these exporters may hold items back. */
+    Duration delay(Set<ComponentSignal> exporters) {
+        Duration longest = Duration.ZERO;
+        for (Pipeline pipeline : upstream(exporters)) {
+            for (ComponentRef member : pipeline.members()) {
+                boolean isOnTheWay =
+                        member.kind() == FlowComponentKind.EXPORTER
+                                ? exporters.contains(new ComponentSignal(member, pipeline.signal()))
+                                : member.kind() != FlowComponentKind.RECEIVER;
+                if (isOnTheWay) {
+                    longest = Collections.max(List.of(longest, delay(member)));
+                }
+            }
+        }
+        return Collections.min(List.of(longest, MAX_DELAY));
+    }
+
+    private Duration delay(ComponentRef component) {
+        Duration longest = Duration.ZERO;
+        for (Map.Entry<String, Value> leaf : leaves(settings(component)).entrySet()) {
+            String key = leaf.getKey().substring(leaf.getKey().lastIndexOf(':') + 1);
+            boolean isDelay =
+                    DELAYS.contains(key)
+                            || (key.equals("timeout") && type(component.id()).equals("batch"));
+            if (isDelay && leaf.getValue() instanceof Value.Text(String text)) {
+                Duration delay =
+                        GoDuration.parse(text).map(GoDuration::toDuration).orElse(Duration.ZERO);
+                longest = Collections.max(List.of(longest, delay));
+            }
+        }
+        return longest;
+    }
+
+    private List<Pipeline> upstream(Set<ComponentSignal> exporters) {
+        List<Pipeline> own =
+                pipelines.stream()
+                        .filter(each ->
+                                !Collections.disjoint(endpoints(each, each.outputs()), exporters))
+                        .toList();
+        return reach(own, Pipeline::inputs, Pipeline::outputs);
+    }
+
+    private static SortedSet<ComponentSignal> endpoints(
+            List<Pipeline> pipelines, Function<Pipeline, List<ComponentRef>> side) {
+        SortedSet<ComponentSignal> all = new TreeSet<>();
+        pipelines.forEach(each -> all.addAll(endpoints(each, side.apply(each))));
+        return all;
+    }
+
+    /** These pipelines and all that connectors join to their {@code near} side. */
+    private List<Pipeline> reach(
+            List<Pipeline> start,
+            Function<Pipeline, List<ComponentRef>> near,
+            Function<Pipeline, List<ComponentRef>> far) {
+        List<Pipeline> reached = new ArrayList<>(start);
+        for (int next = 0; next < reached.size(); next++) {
+            List<ComponentRef> ends = near.apply(reached.get(next));
+            for (Pipeline other : pipelines) {
+                if (!reached.contains(other) && !Collections.disjoint(ends, far.apply(other))) {
+                    reached.add(other);
+                }
+            }
+        }
+        return reached;
+    }
+
+    /** Scalars, lists and empty maps by their paths, such as {@code ::tls::insecure}. */
+    static Map<String, Value> leaves(Value root) {
+        Map<String, Value> leaves = new TreeMap<>();
+        addLeaves("", root, leaves);
+        return leaves;
+    }
+
+    private static void addLeaves(String path, Value value, Map<String, Value> leaves) {
+        if (value.entriesOrEmpty().isEmpty()) {
+            leaves.put(path, value);
+        }
+        value.entriesOrEmpty().forEach((key, each) -> addLeaves(path + "::" + key, each, leaves));
+    }
+}

@@ -1,0 +1,162 @@
+package dev.myriarch.delivery.rollout.api;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.check.Measurement;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.decision.Checks;
+import dev.myriarch.delivery.rollout.decision.FindingTexts;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.gen.AnalysisCheckDto;
+import dev.myriarch.platform.gen.AnalysisFindingDto;
+import dev.myriarch.platform.gen.AnalysisPointDto;
+import dev.myriarch.platform.gen.RolloutAnalysisDto;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The verdict of a rollout's checks in the API. Nothing depends on the current time. */
+final class AnalysisBodies {
+    private AnalysisBodies() {}
+
+    /**
+     * Empty for a rollout without checks.
+     *
+     * @param names of principals by their references
+     */
+    static Optional<RolloutAnalysisDto> of(RolloutView view, Map<String, String> names) {
+        Rollout rollout = view.rollout();
+        List<Checks.Named> checks = Checks.of(view);
+        if (checks.isEmpty()) {
+            return Optional.empty();
+        }
+        List<CheckFinding> findings =
+                checks.stream()
+                        .flatMap(each -> each.check().findings().stream())
+                        .sorted(CheckFinding.ORDER)
+                        .toList();
+        List<String> unproven = rollout.analysis().map(Analysis::unproven).orElse(List.of());
+        // The checks of a wave that has not begun are no part of the verdict so far.
+        CheckResult result =
+                checks.stream()
+                        .filter(each ->
+                                each.wave()
+                                        .map(wave ->
+                                                rollout.waves().get(wave).startedAt().isPresent())
+                                        .orElse(true))
+                        .map(each -> result(rollout, each))
+                        .min(Comparator.naturalOrder())
+                        .orElse(
+                                rollout.state().status().isLive()
+                                        ? CheckResult.PENDING
+                                        : CheckResult.INCONCLUSIVE);
+        return Optional.of(
+                new RolloutAnalysisDto(
+                        result.text(),
+                        text(rollout, result, findings, unproven),
+                        checks.stream()
+                                .map(each ->
+                                        new AnalysisCheckDto(
+                                                each.name(),
+                                                each.kind(),
+                                                each.wave(),
+                                                result(rollout, each).text()))
+                                .toList(),
+                        findings.stream().map(each -> finding(each, names)).toList(),
+                        unproven,
+                        rollout.analysis()
+                                .filter(_ -> rollout.state().status() == RolloutStatus.COMPLETED)
+                                .flatMap(_ -> rollout.state().finishedAt())
+                                .map(at -> at.plus(Analysis.WATCH))));
+    }
+
+    /** The data flow has not passed while agents are being changed, nor when none has succeeded. */
+    private static CheckResult result(Rollout rollout, Checks.Named named) {
+        CheckResult result = named.check().result();
+        boolean isOpen =
+                result == CheckResult.PENDING
+                        || (result != CheckResult.FAILED
+                                && named.wave().isEmpty()
+                                && (rollout.counts().inProgress() > 0
+                                        || rollout.counts().of(TargetStatus.SUCCEEDED) == 0));
+        if (!isOpen) {
+            return result;
+        }
+        boolean goesOn =
+                rollout.state().status() == RolloutStatus.PAUSED
+                        ? rollout.counts().inProgress() > 0 || named.wave().isPresent()
+                        : rollout.state().status().isLive();
+        return goesOn ? CheckResult.PENDING : CheckResult.INCONCLUSIVE;
+    }
+
+    private static String text(
+            Rollout rollout,
+            CheckResult result,
+            List<CheckFinding> findings,
+            List<String> unproven) {
+        List<CheckFinding> open = findings.stream().filter(CheckFinding::isOpen).toList();
+        int succeeded = rollout.counts().of(TargetStatus.SUCCEEDED);
+        return switch (result) {
+            case FAILED ->
+                    open.isEmpty()
+                            ? "agents failed the data flow check"
+                            : FindingTexts.withHosts(open.getFirst())
+                                    + (open.size() > 1
+                                            ? ", and " + Plural.of(open.size() - 1, "more finding")
+                                            : "");
+            case PENDING -> "the checks are waiting for results from agents with the change";
+            case INCONCLUSIVE ->
+                    unproven.isEmpty() || succeeded == 0
+                            ? "the checks have no evidence that the change works"
+                            : "the checks found no fault, but %s of the change %s unproven"
+                                    .formatted(
+                                            Plural.of(unproven.size(), "part"),
+                                            unproven.size() == 1 ? "is" : "are");
+            case PASSED ->
+                    "the checks passed with the change on %s%s"
+                            .formatted(
+                                    Plural.of(succeeded, "agent"),
+                                    findings.isEmpty()
+                                            ? ""
+                                            : ", with "
+                                                    + Plural.of(
+                                                            findings.size(), "accepted finding"));
+        };
+    }
+
+    private static AnalysisFindingDto finding(CheckFinding finding, Map<String, String> names) {
+        Subject subject = finding.subject();
+        Optional<Measurement> measured = finding.measurement();
+        return new AnalysisFindingDto(
+                subject.id(),
+                subject.code().text(),
+                finding.severity().text(),
+                finding.text(),
+                finding.extent().wave(),
+                subject.component().map(each -> each.kind().text()),
+                subject.component().map(ComponentRef::id),
+                subject.signal().map(FlowSignal::text),
+                finding.extent().since(),
+                finding.extent().agents(),
+                finding.extent().hosts(),
+                measured.map(each -> each.unit().text()),
+                measured.map(Measurement::before),
+                measured.map(Measurement::after),
+                measured.map(Measurement::changedAt),
+                measured.map(Measurement::series).orElse(List.of()).stream()
+                        .map(each ->
+                                new AnalysisPointDto(each.at(), each.changed(), each.control()))
+                        .toList(),
+                finding.acceptance().map(CheckFinding.Acceptance::by),
+                finding.acceptance().map(each -> names.get(each.by())),
+                finding.acceptance().map(CheckFinding.Acceptance::at));
+    }
+}

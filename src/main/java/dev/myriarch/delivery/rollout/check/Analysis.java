@@ -1,0 +1,103 @@
+package dev.myriarch.delivery.rollout.check;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The state of a rollout's data flow check after its latest round.
+ *
+ * @param proven keys of the changes, and of their parts, that an agent has shown to work
+ * @param unproven the parts that no agent has shown to work, for people
+ */
+public record Analysis(
+        Schedule schedule,
+        Progress progress,
+        StartPermit release,
+        List<CheckFinding> findings,
+        Set<String> proven,
+        List<String> unproven)
+        implements Check {
+
+    /** The name of this check; no check of a policy can have it. */
+    public static final String NAME = "data flow";
+
+    /** For this long after a rollout has completed, a regression is reported. */
+    public static final Duration WATCH = Duration.ofHours(1);
+
+    /** The volume drop of a rollout that release 6ad05f5a has paused: it names no component. */
+    public static final Subject WHOLE_VOLUME = Subject.of(FindingCode.VOLUME_FELL, "");
+
+    /** A round that starts this much later than it was due follows an outage of the server. */
+    private static final Duration OUTAGE = Duration.ofSeconds(10);
+
+    public Analysis {
+        findings = findings.stream().sorted(CheckFinding.ORDER).toList();
+        proven = Set.copyOf(proven);
+        unproven = List.copyOf(unproven);
+    }
+
+    /**
+     * @param nextAt when the next round is due; it identifies the round
+     * @param observedSince since when rounds have run on time. Reports from before may be missing,
+     *     because the server or its database was down
+     */
+    public record Schedule(Instant nextAt, Instant observedSince) {
+        public boolean isOverdue(Instant now) {
+            return now.isAfter(nextAt.plus(OUTAGE));
+        }
+    }
+
+    /**
+     * @param judged agents that have a judgement
+     * @param pending agents whose next reports the rollout waits for
+     * @param suspectedSince since when only suspicions about judged agents are left to wait for
+     */
+    public record Progress(int judged, int pending, Optional<Instant> suspectedSince) {}
+
+    /** Before the first round, which is due at once. */
+    public static Analysis begin(Instant now, List<CheckFinding> findings) {
+        return new Analysis(
+                new Schedule(now, now),
+                new Progress(0, 0, Optional.empty()),
+                new StartPermit(-1, Set.of(), now),
+                findings,
+                Set.of(),
+                List.of());
+    }
+
+    @Override
+    public CheckResult result() {
+        if (findings.stream().anyMatch(CheckFinding::isOpen)) {
+            return CheckResult.FAILED;
+        }
+        if (progress.pending > 0 || progress.judged == 0) {
+            return CheckResult.PENDING;
+        }
+        return unproven.isEmpty() ? CheckResult.PASSED : CheckResult.INCONCLUSIVE;
+    }
+
+    /** The findings that keep the rollout paused. */
+    public List<CheckFinding> pausing() {
+        return findings.stream().filter(CheckFinding::pauses).toList();
+    }
+
+    public List<CheckFinding> regressions() {
+        return findings.stream()
+                .filter(each -> each.severity() == CheckFinding.Severity.REGRESSION)
+                .toList();
+    }
+
+    /** With other findings, and a round due at once; the result of one under way is discarded. */
+    public Analysis restarted(List<CheckFinding> next, Instant now) {
+        Instant due = now.equals(schedule.nextAt) ? now.minusNanos(1000) : now;
+        Instant observed = schedule.isOverdue(now) ? now : schedule.observedSince;
+        return new Analysis(new Schedule(due, observed), progress, release, next, proven, unproven);
+    }
+
+    public Analysis with(List<CheckFinding> next) {
+        return new Analysis(schedule, progress, release, next, proven, unproven);
+    }
+}

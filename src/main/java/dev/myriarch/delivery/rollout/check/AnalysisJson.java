@@ -1,0 +1,169 @@
+package dev.myriarch.delivery.rollout.check;
+
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The stored form of an {@link Analysis}. */
+public final class AnalysisJson {
+    private AnalysisJson() {}
+
+    public static Value write(Analysis analysis) {
+        Map<String, Value> entries = new HashMap<>();
+        entries.put("nextAt", time(analysis.schedule().nextAt()));
+        entries.put("observedSince", time(analysis.schedule().observedSince()));
+        entries.put("judged", Value.of(analysis.progress().judged()));
+        entries.put("pending", Value.of(analysis.progress().pending()));
+        analysis.progress()
+                .suspectedSince()
+                .ifPresent(at -> entries.put("suspectedSince", time(at)));
+        entries.put("throughWave", Value.of(analysis.release().throughWave()));
+        entries.put(
+                "released",
+                Value.ofTexts(
+                        analysis.release().agents().stream()
+                                .map(each -> each.uuid().toString())
+                                .toList()));
+        entries.put("releasedAt", time(analysis.release().since()));
+        entries.put(
+                "findings",
+                new Value.Sequence(analysis.findings().stream().map(AnalysisJson::write).toList()));
+        entries.put("proven", Value.ofTexts(List.copyOf(analysis.proven())));
+        entries.put("unproven", Value.ofTexts(analysis.unproven()));
+        // For SQL, which decides whether new agents get the revision.
+        entries.put("pauses", Value.of(!analysis.pausing().isEmpty()));
+        return new Value.Mapping(entries);
+    }
+
+    public static Analysis read(String json) {
+        JsonObject stored = JsonObject.readStored(json, "the analysis of a rollout");
+        return new Analysis(
+                new Analysis.Schedule(time(stored, "nextAt"), time(stored, "observedSince")),
+                new Analysis.Progress(
+                        integer(stored, "judged"),
+                        integer(stored, "pending"),
+                        stored.optionalText("suspectedSince").map(Instant::parse)),
+                new StartPermit(
+                        integer(stored, "throughWave"),
+                        stored.texts("released").stream()
+                                .map(each -> new AgentId(UUID.fromString(each)))
+                                .collect(Collectors.toSet()),
+                        time(stored, "releasedAt")),
+                stored.objects("findings").stream().map(AnalysisJson::finding).toList(),
+                Set.copyOf(stored.texts("proven")),
+                stored.texts("unproven"));
+    }
+
+    private static Value write(CheckFinding finding) {
+        Map<String, Value> entries = new HashMap<>();
+        Subject subject = finding.subject();
+        entries.put("code", Value.of(subject.code().text()));
+        subject.component()
+                .ifPresent(each -> {
+                    entries.put("kind", Value.of(each.kind().text()));
+                    entries.put("component", Value.of(each.id()));
+                });
+        subject.signal().ifPresent(each -> entries.put("signal", Value.of(each.text())));
+        entries.put("detail", Value.of(subject.detail()));
+        entries.put("severity", Value.of(finding.severity().text()));
+        entries.put("text", Value.of(finding.text()));
+        entries.put("wave", Value.of(finding.extent().wave()));
+        entries.put("since", time(finding.extent().since()));
+        entries.put("agents", Value.of(finding.extent().agents()));
+        entries.put("hosts", Value.ofTexts(finding.extent().hosts()));
+        finding.measurement().ifPresent(each -> entries.put("measurement", write(each)));
+        finding.acceptance()
+                .ifPresent(each -> {
+                    entries.put("acceptedBy", Value.of(each.by()));
+                    entries.put("acceptedAt", time(each.at()));
+                });
+        return new Value.Mapping(entries);
+    }
+
+    private static CheckFinding finding(JsonObject stored) {
+        return new CheckFinding(
+                new Subject(
+                        FindingCode.valueOf(constant(stored, "code")),
+                        stored.optionalText("kind")
+                                .flatMap(FlowComponentKind::parse)
+                                .map(kind -> new ComponentRef(kind, stored.text("component"))),
+                        stored.optionalText("signal").flatMap(FlowSignal::parse),
+                        stored.text("detail")),
+                CheckFinding.Severity.valueOf(constant(stored, "severity")),
+                stored.text("text"),
+                new CheckFinding.Extent(
+                        integer(stored, "wave"),
+                        time(stored, "since"),
+                        integer(stored, "agents"),
+                        stored.texts("hosts")),
+                stored.optionalObject("measurement").map(AnalysisJson::measurement),
+                stored.optionalText("acceptedBy")
+                        .map(by -> new CheckFinding.Acceptance(by, time(stored, "acceptedAt"))));
+    }
+
+    private static Value write(Measurement measurement) {
+        return new Value.Mapping(
+                Map.of(
+                        "unit", Value.of(measurement.unit().text()),
+                        "before", Value.of(measurement.before()),
+                        "after", Value.of(measurement.after()),
+                        "factor", Value.of(measurement.factor()),
+                        "changedAt", time(measurement.changedAt()),
+                        "series",
+                                new Value.Sequence(
+                                        measurement.series().stream()
+                                                .map(AnalysisJson::write)
+                                                .toList())));
+    }
+
+    private static Value write(Measurement.Point point) {
+        Map<String, Value> entries = new HashMap<>();
+        entries.put("at", time(point.at()));
+        entries.put("changed", Value.of(point.changed()));
+        point.control().ifPresent(control -> entries.put("control", Value.of(control)));
+        return new Value.Mapping(entries);
+    }
+
+    private static Measurement measurement(JsonObject stored) {
+        return new Measurement(
+                Measurement.Unit.valueOf(constant(stored, "unit")),
+                stored.number("before"),
+                stored.number("after"),
+                stored.number("factor"),
+                time(stored, "changedAt"),
+                stored.objects("series").stream()
+                        .map(each ->
+                                new Measurement.Point(
+                                        time(each, "at"),
+                                        each.number("changed"),
+                                        each.value("control").map(_ -> each.number("control"))))
+                        .toList());
+    }
+
+    private static Value time(Instant at) {
+        return Value.of(at.toString());
+    }
+
+    private static Instant time(JsonObject stored, String key) {
+        return Instant.parse(stored.text(key));
+    }
+
+    private static int integer(JsonObject stored, String key) {
+        return (int) stored.integer(key, -1, Integer.MAX_VALUE);
+    }
+
+    private static String constant(JsonObject stored, String key) {
+        return stored.text(key).toUpperCase(Locale.ROOT);
+    }
+}

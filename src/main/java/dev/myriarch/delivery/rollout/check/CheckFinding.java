@@ -1,0 +1,118 @@
+package dev.myriarch.delivery.rollout.check;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** One thing that is wrong with a change, or that an operator has to confirm. */
+public record CheckFinding(
+        Subject subject,
+        Severity severity,
+        String text,
+        Extent extent,
+        Optional<Measurement> measurement,
+        Optional<Acceptance> acceptance) {
+
+    public static final Comparator<CheckFinding> ORDER =
+            Comparator.comparing((CheckFinding each) -> !each.isOpen())
+                    .thenComparing(CheckFinding::severity)
+                    .thenComparing(each -> each.subject().code())
+                    .thenComparing(each -> each.subject().id());
+
+    /** A deviation that gets this many times worse than the accepted one is a new question. */
+    private static final double ACCEPTED_RANGE = 3;
+
+    public enum Severity {
+        /** The agents count as failed. */
+        FAIL,
+        /** The rollout waits until an operator accepts the finding, or its cause goes away. */
+        PAUSE,
+        /** It was found after the rollout had completed. */
+        REGRESSION;
+
+        /** Text in the database and the API: lower case. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * Where and since when.
+     *
+     * @param wave the first one with the finding
+     * @param hosts the names of some of the agents; text and figures are those of the first
+     */
+    public record Extent(int wave, Instant since, int agents, List<String> hosts) {
+        private static final int MAX_HOSTS = 5;
+
+        public Extent {
+            hosts = hosts.stream().distinct().limit(MAX_HOSTS).toList();
+        }
+    }
+
+    /**
+     * @param by reference of the principal
+     */
+    public record Acceptance(String by, Instant at) {}
+
+    /** An open finding without figures. */
+    public static CheckFinding of(Subject subject, Severity severity, String text, Extent extent) {
+        return new CheckFinding(
+                subject, severity, text, extent, Optional.empty(), Optional.empty());
+    }
+
+    public boolean isOpen() {
+        return acceptance.isEmpty();
+    }
+
+    /** Whether it keeps the rollout paused. */
+    public boolean pauses() {
+        return isOpen() && severity == Severity.PAUSE;
+    }
+
+    public CheckFinding accepted(Acceptance by) {
+        return new CheckFinding(subject, severity, text, extent, measurement, Optional.of(by));
+    }
+
+    /** This finding with the agents of another one about the same subject. */
+    public CheckFinding plus(CheckFinding other) {
+        return with(
+                new Extent(
+                        Math.min(extent.wave, other.extent.wave),
+                        Collections.min(List.of(extent.since, other.extent.since)),
+                        extent.agents + other.extent.agents,
+                        Stream.concat(extent.hosts.stream(), other.extent.hosts.stream())
+                                .toList()));
+    }
+
+    /** This finding as the continuation of an earlier one. */
+    public CheckFinding since(Instant earlier) {
+        return with(new Extent(extent.wave, earlier, extent.agents, extent.hosts));
+    }
+
+    private CheckFinding with(Extent next) {
+        return new CheckFinding(subject, severity, text, next, measurement, acceptance);
+    }
+
+    /** Whether an operator who accepted this finding has accepted the other one too. */
+    public boolean covers(CheckFinding other) {
+        if (isOpen() || other.severity == Severity.FAIL) {
+            return false;
+        }
+        if (subject.equals(Analysis.WHOLE_VOLUME)) {
+            return other.subject.code().isVolumeDrop();
+        }
+        return subject.equals(other.subject)
+                && (factor() < 1
+                        ? other.factor() >= factor() / ACCEPTED_RANGE
+                        : other.factor() <= factor() * ACCEPTED_RANGE);
+    }
+
+    private double factor() {
+        return measurement.map(Measurement::factor).orElse(1.0);
+    }
+}

@@ -1,0 +1,17 @@
+package dev.myriarch.delivery.rollout.check;
+
+import java.util.Locale;
+
+/** What a {@link Check} says, from the result that matters most to the one that matters least. */
+public enum CheckResult {
+    FAILED,
+    PENDING,
+    /** Nothing failed, and the evidence for a pass is missing. */
+    INCONCLUSIVE,
+    PASSED;
+
+    /** Text in the API: lower case. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

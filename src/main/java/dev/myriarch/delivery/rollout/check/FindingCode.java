@@ -1,0 +1,35 @@
+package dev.myriarch.delivery.rollout.check;
+
+import java.util.Locale;
+
+/** The kinds of {@link CheckFinding}. Causes come before their effects. */
+public enum FindingCode {
+    CRASH_LOOP,
+    EXPORTS_FAIL,
+    ITEMS_REJECTED,
+    QUEUE_STALLED,
+    QUEUE_GROWING,
+    DATA_REFUSED,
+    SOURCE_BROKEN,
+    REPORTS_STOPPED,
+    CHECK_FAILED,
+    SENDERS_FAILING,
+    VANISHED,
+    VOLUME_FELL,
+    OUTPUT_FELL,
+    VOLUME_ROSE,
+    OUTPUT_ROSE,
+    MEMORY_ROSE,
+    CPU_ROSE,
+    NEW_WARNING,
+    UNPROVEN;
+
+    public boolean isVolumeDrop() {
+        return this == VANISHED || this == VOLUME_FELL || this == OUTPUT_FELL;
+    }
+
+    /** Text in the database and the API: lower case. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.myriarch.delivery.rollout.check;
+
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowSignal;
+import java.util.Optional;
+
+/**
+ * What a {@link CheckFinding} is about. It is the same on all agents and in all waves.
+ *
+ * @param detail tells apart findings about one component, such as two warnings; may be empty
+ */
+public record Subject(
+        FindingCode code,
+        Optional<ComponentRef> component,
+        Optional<FlowSignal> signal,
+        String detail) {
+
+    public static Subject of(FindingCode code, ComponentSignal key) {
+        return new Subject(code, Optional.of(key.component()), Optional.of(key.signal()), "");
+    }
+
+    public static Subject of(FindingCode code, String detail) {
+        return new Subject(code, Optional.empty(), Optional.empty(), detail);
+    }
+
+    /** Such as {@code volume_fell:receiver:file_log/app:logs}. */
+    public String id() {
+        return code.text()
+                + component.map(each -> ":" + each.kind().text() + ":" + each.id()).orElse("")
+                + signal.map(each -> ":" + each.text()).orElse("")
+                + (detail.isEmpty() ? "" : ":" + detail);
+    }
+}

@@ -1,0 +1,151 @@
+package dev.myriarch.delivery.rollout.controller;
+
+import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.Analyzer;
+import dev.myriarch.delivery.rollout.analysis.RoundInput;
+import dev.myriarch.delivery.rollout.analysis.RoundResult;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.engine.WaveDraft;
+import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs the rounds of the data flow analysis on the stored state of rollouts. Thread-safe; a rollout
+ * has one round at a time.
+ */
+public final class AnalysisRounds {
+    /** Limits the memory and the database connections when many fleets roll out at once. */
+    private static final int MAX_CONCURRENT = 2;
+
+    /** An analyzer that has had no round for this long is dropped. */
+    private static final Duration MAX_IDLE = Duration.ofMinutes(10);
+
+    private final RolloutStore rollouts;
+    private final Function<Rollout, AnalysisSource> sources;
+    private final Supplier<Instant> discardedAt;
+    private final InstantSource clock;
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
+
+    /** A running round has taken its rollout's entry out. */
+    private final Map<RolloutId, Idle> idle = new ConcurrentHashMap<>();
+
+    private record Idle(Analyzer analyzer, Instant since) {}
+
+    /**
+     * @param discardedAt when a replica last discarded or delayed reports
+     */
+    public AnalysisRounds(
+            RolloutStore rollouts,
+            Function<Rollout, AnalysisSource> sources,
+            Supplier<Instant> discardedAt,
+            InstantSource clock) {
+        this.rollouts = rollouts;
+        this.sources = sources;
+        this.discardedAt = discardedAt;
+        this.clock = clock;
+    }
+
+    /** Empty if the round has been answered already. */
+    public Optional<EngineEvent.Analyzed> run(Effect.AskCheck round) throws InterruptedException {
+        permits.acquire();
+        try {
+            return rollouts.find(round.rollout())
+                    .flatMap(rollout ->
+                            rollout.analysis()
+                                    .filter(each -> each.schedule().nextAt().equals(round.due()))
+                                    .map(analysis -> run(rollout, analysis)));
+        } finally {
+            permits.release();
+        }
+    }
+
+    /** The rounds that are due for rollouts that completed within {@link Analysis#WATCH}. */
+    public List<Effect.AskCheck> watches() {
+        Instant now = clock.instant();
+        idle.values().removeIf(each -> each.since().plus(MAX_IDLE).isBefore(now));
+        List<Effect.AskCheck> due = new ArrayList<>();
+        for (Rollout rollout : rollouts.watched(now.minus(Analysis.WATCH))) {
+            Idle last = idle.get(rollout.id());
+            if (last == null
+                    || !now.isBefore(
+                            last.since().plus(DataFlowNotes.interval(rollout).orElseThrow()))) {
+                Instant round = rollout.analysis().orElseThrow().schedule().nextAt();
+                due.add(
+                        new Effect.AskCheck(
+                                rollout.id(), rollout.state().currentWave(), Analysis.NAME, round));
+            }
+        }
+        return due;
+    }
+
+    private EngineEvent.Analyzed run(Rollout rollout, Analysis previous) {
+        PolicySnapshot policy = PolicyJson.read(rollout.policy());
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
+        Idle known = idle.remove(rollout.id());
+        Analyzer analyzer =
+                known == null
+                        ? new Analyzer(sources.apply(rollout), rollout.keepsConfiguration())
+                        : known.analyzer();
+        RoundInput.Settings settings =
+                new RoundInput.Settings(
+                        policy.gates().dataFlow(),
+                        DataFlowNotes.interval(rollout).orElseThrow(),
+                        policy.timing().healthWait(),
+                        mode(rollout));
+        // The schedule of a completed rollout stands still, so a new leader's first round tells of
+        // a gap.
+        Instant missedUntil =
+                known == null && settings.mode() == RoundInput.Mode.WATCH ? now : discardedAt.get();
+        RoundResult result =
+                analyzer.run(
+                        new RoundInput(
+                                settings, previous, lastBegunWave(rollout), missedUntil, now));
+        idle.put(rollout.id(), new Idle(analyzer, now));
+        return new EngineEvent.Analyzed(
+                previous.schedule().nextAt(), result.analysis(), result.waves(), result.targets());
+    }
+
+    private static RoundInput.Mode mode(Rollout rollout) {
+        if (rollout.state().status() == RolloutStatus.COMPLETED) {
+            return RoundInput.Mode.WATCH;
+        }
+        // A merge request or a person changes hosts in an order that the server does not choose.
+        boolean isOutside =
+                rollout.change().kind() == RolloutKind.VERSION
+                        && Set.of("gitops-pr", "manual")
+                                .contains(VersionNotes.of(rollout).executor());
+        return isOutside || RolloutPurpose.of(rollout) == RolloutPurpose.REVERT
+                ? RoundInput.Mode.WAVES_ONLY
+                : RoundInput.Mode.ONE_FIRST;
+    }
+
+    private static int lastBegunWave(Rollout rollout) {
+        int current = rollout.state().currentWave();
+        return new WaveDraft(rollout.waves().get(current), Instant.EPOCH).hasBegun()
+                ? current
+                : current - 1;
+    }
+}

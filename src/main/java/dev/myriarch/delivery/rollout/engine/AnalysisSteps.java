@@ -1,0 +1,344 @@
+package dev.myriarch.delivery.rollout.engine;
+
+import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetReason;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.decision.ConfigGate;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.FindingTexts;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.delivery.rollout.decision.Verdict;
+import dev.myriarch.delivery.rollout.flow.TargetFlow;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Requests the rounds of the data flow analysis, applies their results, and pauses and resumes the
+ * rollout by their findings.
+ */
+final class AnalysisSteps {
+    /** A round without a result by then is requested again. */
+    private static final Duration RETRY = Duration.ofSeconds(30);
+
+    /** Annotation: the IDs of the findings for which the analysis, and nothing else, has paused. */
+    private static final String PAUSED_FOR = "pausedForFindings";
+
+    private static final Set<RolloutStatus> ACTIVE =
+            EnumSet.of(RolloutStatus.RUNNING, RolloutStatus.WAITING_APPROVAL, RolloutStatus.PAUSED);
+
+    private AnalysisSteps() {}
+
+    /**
+     * Whether the agent is about to get the change. An executor may restart the collector before it
+     * responds, so the call counts too. An agent that has had the change keeps its first baseline.
+     */
+    static boolean needsBaseline(DecisionContext context, TargetView view, RolloutTarget after) {
+        RolloutTarget before = view.target();
+        boolean isOffered =
+                before.state().startedAt().isEmpty() && after.state().startedAt().isPresent();
+        if (context.rollout().isRestart()) {
+            return isOffered && before.state().attempt() == 0;
+        }
+        boolean hasFailed =
+                before.state().attempt() > 0
+                        && before.observations().before() == Observations.Before.HARMED;
+        return TargetStarter.isWaiting(before)
+                && !hasFailed
+                && (isOffered || (!before.hasSlot() && after.hasSlot()))
+                && view.agent()
+                        .filter(agent ->
+                                !TargetRefMatcher.has(context.kind(), agent, after.refs().to()))
+                        .isPresent();
+    }
+
+    /** Requests the round that is due. */
+    static void request(RolloutDraft draft) {
+        if (!draft.context().checksDataFlow() || !ACTIVE.contains(draft.status())) {
+            return;
+        }
+        Instant now = draft.context().now();
+        Rollout rollout = draft.context().rollout();
+        if (draft.analysis().isEmpty()) {
+            draft.setAnalysis(Analysis.begin(now, DataFlowNotes.findings(rollout)));
+        }
+        Instant due = draft.analysis().orElseThrow().schedule().nextAt();
+        Duration interval = DataFlowNotes.interval(rollout).orElseThrow();
+        // A time that is further away than any pause comes from a clock that was wrong.
+        if (due.isAfter(now) && due.isBefore(now.plus(interval).plus(RETRY))) {
+            draft.wake(due);
+        } else {
+            draft.effect(
+                    new Effect.AskCheck(rollout.id(), draft.currentWave(), Analysis.NAME, due));
+            long retries = Math.floorDiv(Duration.between(due, now).toMillis(), RETRY.toMillis());
+            draft.wake(due.plus(RETRY.multipliedBy(retries + 1)));
+        }
+    }
+
+    /** Has all changed agents judged again at once, with these findings dropped. */
+    static void restart(RolloutDraft draft, Predicate<CheckFinding> dropped) {
+        draft.analysis()
+                .ifPresent(each ->
+                        draft.setAnalysis(
+                                each.restarted(
+                                        each.findings().stream().filter(dropped.negate()).toList(),
+                                        draft.context().now())));
+    }
+
+    /** Whether a current round has left no changed agent to wait for. */
+    static boolean isSettled(RolloutDraft draft) {
+        return !draft.context().checksDataFlow()
+                || draft.waves().stream().noneMatch(WaveDraft::hasSuccess)
+                || draft.analysis()
+                        .filter(each ->
+                                each.progress().pending() == 0 && each.progress().judged() > 0)
+                        .filter(each -> !each.schedule().isOverdue(draft.context().now()))
+                        .isPresent();
+    }
+
+    /** Ignores a round that another leader has answered, or that an operator has overtaken. */
+    static Decision decide(RolloutView view, EngineEvent.Analyzed round, Instant now) {
+        RolloutDraft draft = new RolloutDraft(view, now);
+        Optional<Analysis> awaited =
+                draft.analysis().filter(each -> each.schedule().nextAt().equals(round.due()));
+        if (awaited.isPresent() && draft.status() == RolloutStatus.COMPLETED) {
+            return watched(draft, awaited.get(), round.analysis());
+        }
+        if (awaited.isEmpty()
+                || !ACTIVE.contains(draft.status())
+                || view.surroundings().readOnly()) {
+            return Decision.nothing(view.rollout().state().wakeAt(), "");
+        }
+        Map<AgentId, TargetFlow> results =
+                round.targets().stream()
+                        .collect(Collectors.toMap(TargetFlow::agent, Function.identity()));
+        List<TargetFlow> applied = new ArrayList<>();
+        for (TargetView each : view.targets()) {
+            TargetFlow result = results.get(each.target().agent());
+            if (result != null && result.attempt() == each.target().state().attempt()) {
+                judged(draft.context(), each, result)
+                        .ifPresent(next -> {
+                            applied.add(result);
+                            if (!next.equals(each.target())) {
+                                draft.update(each, next);
+                            }
+                        });
+            }
+        }
+        draft.setAnalysis(round.analysis());
+        draft.change(new RolloutChange.SetDataFlow(round.waves(), applied));
+        // The next tick applies the failure threshold and the findings.
+        draft.wake(now);
+        return draft.decision();
+    }
+
+    /** Empty if the target has moved on since the round read it. */
+    private static Optional<RolloutTarget> judged(
+            DecisionContext context, TargetView view, TargetFlow result) {
+        RolloutTarget target = view.target();
+        RolloutTarget.State state = target.state();
+        if (state.status() != TargetStatus.VERIFYING && state.status() != TargetStatus.SUCCEEDED) {
+            return Optional.empty();
+        }
+        return switch (result.verdict()) {
+            case FAIL ->
+                    Optional.of(
+                            target.with(
+                                    state.ended(
+                                            TargetStatus.FAILED,
+                                            TargetReason.DATA_FLOW.text(),
+                                            result.text(),
+                                            context.now())));
+            case SUSPECT -> Optional.of(target.with(state, target.observations().suspect(true)));
+            case PASS, UNPROVEN -> {
+                boolean isHealthy =
+                        state.status() == TargetStatus.SUCCEEDED
+                                || (ForwardPass.judge(context, view, target)
+                                                instanceof Verdict.Hold hold
+                                        && hold.code() == Waiting.Code.CHECK);
+                String reason =
+                        result.verdict() == TargetFlow.Verdict.PASS
+                                ? ""
+                                : TargetReason.UNPROVEN.text();
+                yield Optional.of(
+                                target.with(
+                                        state.ended(
+                                                TargetStatus.SUCCEEDED,
+                                                reason,
+                                                "",
+                                                state.finishedAt().orElse(context.now())),
+                                        target.observations().suspect(false)))
+                        .filter(_ -> isHealthy);
+            }
+        };
+    }
+
+    /** A completed rollout is written only when its regressions change. */
+    private static Decision watched(RolloutDraft draft, Analysis before, Analysis after) {
+        List<String> known = ids(before.regressions());
+        if (known.equals(ids(after.regressions()))) {
+            return Decision.nothing(Optional.empty(), "");
+        }
+        draft.setAnalysis(after);
+        List<CheckFinding> fresh =
+                after.regressions().stream()
+                        .filter(each -> !known.contains(each.subject().id()))
+                        .toList();
+        if (!fresh.isEmpty()) {
+            String text = "regression after the rollout completed: " + FindingTexts.list(fresh);
+            draft.event("regression", "error", Optional.empty(), Optional.empty(), text);
+            draft.notify("rollout.regression", text);
+        } else if (after.regressions().isEmpty()) {
+            draft.event(
+                    "regression_ended",
+                    "info",
+                    Optional.empty(),
+                    Optional.empty(),
+                    "the regression has gone away");
+        }
+        return draft.decision();
+    }
+
+    private static List<String> ids(List<CheckFinding> findings) {
+        return findings.stream().map(each -> each.subject().id()).toList();
+    }
+
+    /** Pauses the rollout if a finding needs an operator, whatever {@code onFailure} says. */
+    static boolean pauses(RolloutDraft draft) {
+        List<CheckFinding> open = pausing(draft);
+        if (!open.isEmpty()) {
+            ForwardPass.pause(draft, FindingTexts.pause(draft.context().rollout(), open));
+            draft.annotate(PAUSED_FOR, Value.ofTexts(ids(open)));
+        }
+        return !open.isEmpty();
+    }
+
+    /**
+     * Keeps a pause for findings up to date: it names the open ones, and ends with the last. A
+     * failure in the meantime is for the failure threshold, which the same tick applies.
+     */
+    static void followPause(RolloutDraft draft) {
+        List<String> named = draft.context().rollout().annotations().at(PAUSED_FOR).textsOrEmpty();
+        if (named.isEmpty()) {
+            return;
+        }
+        List<CheckFinding> open = pausing(draft);
+        if (draft.status() != RolloutStatus.PAUSED || ForwardPass.failedWave(draft).isPresent()) {
+            draft.annotate(PAUSED_FOR, Value.emptySequence());
+            ForwardPass.stops(draft);
+        } else if (open.isEmpty()) {
+            resume(draft, "resumed: no finding is open any more");
+        } else if (!named.containsAll(ids(open))) {
+            pauses(draft);
+        } else if (!named.equals(ids(open))) {
+            draft.set(
+                    RolloutStatus.PAUSED,
+                    "paused",
+                    "warning",
+                    FindingTexts.pause(draft.context().rollout(), open));
+            draft.annotate(PAUSED_FOR, Value.ofTexts(ids(open)));
+        }
+    }
+
+    private static void resume(RolloutDraft draft, String text) {
+        draft.annotate(PAUSED_FOR, Value.emptySequence());
+        draft.set(RolloutStatus.RUNNING, "resumed", "info", text);
+    }
+
+    private static List<CheckFinding> pausing(RolloutDraft draft) {
+        return draft
+                .analysis()
+                .map(Analysis::findings)
+                .orElseGet(() -> DataFlowNotes.findings(draft.context().rollout()))
+                .stream()
+                .filter(CheckFinding::pauses)
+                .toList();
+    }
+
+    /** The open findings that a request accepts. */
+    static List<CheckFinding> acceptedBy(Rollout rollout, OperatorAction action, String finding) {
+        return DataFlowNotes.pausing(rollout).stream()
+                .filter(each ->
+                        action == OperatorAction.ACCEPT_VOLUME_DROP
+                                ? each.subject().code().isVolumeDrop()
+                                : finding.isEmpty() || each.subject().id().equals(finding))
+                .toList();
+    }
+
+    /** A rollout that is also paused for failures stays paused: those need their own decision. */
+    static void accept(RolloutDraft draft, EngineEvent.Requested request) {
+        Rollout rollout = draft.context().rollout();
+        Instant now = draft.context().now();
+        List<CheckFinding> accepted = acceptedBy(rollout, request.action(), request.finding());
+        Set<Subject> subjects =
+                accepted.stream().map(CheckFinding::subject).collect(Collectors.toSet());
+        List<CheckFinding> next =
+                DataFlowNotes.findings(rollout).stream()
+                        .filter(each -> each.isOpen() || !subjects.contains(each.subject()))
+                        .map(each ->
+                                accepted.contains(each)
+                                        ? each.accepted(
+                                                new CheckFinding.Acceptance(request.by(), now))
+                                        : each)
+                        .toList();
+        draft.setAnalysis(
+                draft.analysis().orElseGet(() -> Analysis.begin(now, next)).restarted(next, now));
+        String text = "accepted as intended: " + FindingTexts.list(accepted);
+        draft.event(
+                request.action() == OperatorAction.ACCEPT_VOLUME_DROP
+                        ? "volume_drop_accepted"
+                        : "finding_accepted",
+                "warning",
+                Optional.empty(),
+                Optional.empty(),
+                request.reason().isBlank() ? text : text + "; " + request.reason());
+        if (pausing(draft).isEmpty()
+                && draft.waves().stream().noneMatch(wave -> wave.status() == WaveStatus.FAILED)
+                && !ConfigGate.isHeld(rollout)) {
+            resume(draft, "resumed");
+        }
+    }
+
+    /** What a wave without open targets waits for. */
+    static Optional<Waiting> waiting(Rollout rollout) {
+        return rollout.analysis()
+                .filter(each -> each.progress().pending() > 0)
+                .map(each ->
+                        new Waiting(
+                                Waiting.Code.CHECK,
+                                "checking the data flow of "
+                                        + Plural.of(each.progress().pending(), "agent"),
+                                each.progress()
+                                        .suspectedSince()
+                                        .orElse(rollout.state().updatedAt()),
+                                Optional.empty(),
+                                "their next reports decide"));
+    }
+}

@@ -1,0 +1,197 @@
+package dev.myriarch.delivery.rollout.pg;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
+import dev.myriarch.delivery.rollout.analysis.Configs;
+import dev.myriarch.delivery.rollout.analysis.FlowBaseline;
+import dev.myriarch.delivery.rollout.flow.FlowFinding;
+import dev.myriarch.delivery.rollout.flow.FlowJson;
+import dev.myriarch.delivery.rollout.flow.FlowSummary;
+import dev.myriarch.delivery.rollout.senders.SenderFailure;
+import dev.myriarch.delivery.rollout.senders.SenderFailures;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Row;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Reads what the analysis of one rollout needs. Thread-safe.
+ *
+ * @param rendered the text of a configuration that the server rendered
+ */
+public record AnalysisSourcePg(
+        Jdbc jdbc,
+        Rollout rollout,
+        Function<ConfigHash, Optional<byte[]>> rendered,
+        SenderFailures senderFailures)
+        implements AnalysisSource {
+
+    /** Each row is looked up by its key, see {@link TargetSql#UPDATE}. */
+    private static final String TARGETS =
+            """
+            WITH later AS MATERIALIZED (
+              SELECT n.id FROM rollouts r JOIN rollouts n ON n.fleet = r.fleet AND n.id <> r.id
+              WHERE r.id = ? AND (n.finished_at IS NULL OR n.finished_at > r.created_at))
+            SELECT t.agent_id, t.host_name, t.wave, t.from_ref, t.to_ref, t.status, t.attempt, t.started_at,
+              t.verified_at, t.finished_at, t.observations ->> 'asked' IS NOT NULL AS is_requested,
+              t.observations ->> 'before' IS NOT DISTINCT FROM 'harmed' AS needs_fix,
+              COALESCE(a.desired_config_hash, '') AS desired, a.fault_at, COALESCE(a.online, false) AS online,
+              a.fleet_name IS DISTINCT FROM ? OR t.status = 'succeeded' AND EXISTS (
+                SELECT FROM later WHERE (SELECT o.started_at > t.started_at FROM rollout_targets o
+                  WHERE o.rollout_id = later.id AND o.agent_id = t.agent_id)) AS is_replaced,
+              (SELECT outcome FROM rollout_flows
+                WHERE rollout_id = t.rollout_id AND agent_id = t.agent_id AND attempt = t.attempt) AS outcome
+            FROM rollout_targets t LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a ON true
+            WHERE t.rollout_id = ? ORDER BY uuid_hash(t.agent_id), t.agent_id
+            """;
+
+    /**
+     * An agent that is no target and came after the rollout began may have started with the change.
+     */
+    private static final String UNCHANGED =
+            """
+            SELECT a.id AS agent_id FROM rollouts r JOIN agents a ON a.fleet_name = r.fleet
+            WHERE r.id = ? AND a.online AND a.kind = 'collector' AND COALESCE(
+              (SELECT t.started_at IS NULL AND t.attempt = 0
+                  AND t.observations ->> 'before' IS DISTINCT FROM 'harmed'
+                FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id),
+              a.created_at <= r.created_at)
+            LIMIT
+            """
+                    + MAX_PEERS;
+
+    private static final String STORED =
+            """
+            FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (SELECT * FROM rollout_flows
+              WHERE rollout_id = (SELECT ?::uuid) AND agent_id = wanted.id LIMIT 1) f
+            """;
+
+    private static final String BASELINES =
+            """
+            SELECT f.agent_id, f.baseline, f.before::text AS before, CASE WHEN f.before IS NOT NULL THEN (
+              SELECT started_at FROM rollout_targets WHERE rollout_id = f.rollout_id AND agent_id = f.agent_id) END AS started_at
+            """
+                    + STORED;
+
+    private static final String RESULTS =
+            "SELECT f.agent_id, f.result::text AS result " + STORED + " WHERE f.result IS NOT NULL";
+
+    @Override
+    public List<AnalyzedTarget> targets() {
+        UUID id = rollout.id().uuid();
+        return jdbc.list(
+                TARGETS,
+                parameters -> parameters.uuid(id).text(rollout.change().fleet()).uuid(id),
+                this::target);
+    }
+
+    private AnalyzedTarget target(Row row) {
+        boolean isReplaced = row.bool("is_replaced");
+        return new AnalyzedTarget(
+                agent(row),
+                row.text("host_name"),
+                row.integer("wave"),
+                rollout.keepsConfiguration()
+                        ? new Configs(row.text("desired"), row.text("desired"))
+                        : new Configs(row.text("from_ref"), row.text("to_ref")),
+                new RolloutTarget.State(
+                        TargetStatus.of(row.text("status")),
+                        "",
+                        "",
+                        row.integer("attempt"),
+                        Optional.empty(),
+                        row.optionalInstant("started_at"),
+                        row.optionalInstant("verified_at"),
+                        row.optionalInstant("finished_at")),
+                new AnalyzedTarget.Presence(
+                        row.bool("online") && !isReplaced,
+                        isReplaced,
+                        row.bool("is_requested"),
+                        row.bool("needs_fix"),
+                        row.optionalInstant("fault_at")),
+                row.optionalText("outcome")
+                        .map(text -> FlowFinding.Outcome.valueOf(text.toUpperCase(Locale.ROOT))));
+    }
+
+    @Override
+    public List<AgentId> unchanged() {
+        return jdbc.list(
+                UNCHANGED,
+                parameters -> parameters.uuid(rollout.id().uuid()),
+                AnalysisSourcePg::agent);
+    }
+
+    @Override
+    public Map<AgentId, FlowBaseline> baselines(List<AgentId> agents) {
+        return stored(
+                BASELINES,
+                agents,
+                row ->
+                        row.optionalBytes("baseline")
+                                .flatMap(BaselineCodec::decode)
+                                .or(() ->
+                                        row.optionalInstant("started_at")
+                                                .map(at ->
+                                                        BaselineCodec.ofMean(
+                                                                row.text("before"), at))));
+    }
+
+    @Override
+    public Map<AgentId, FlowSummary> results(List<AgentId> agents) {
+        return stored(
+                RESULTS, agents, row -> Optional.of(FlowJson.readSummary(row.text("result"))));
+    }
+
+    private <T> Map<AgentId, T> stored(
+            String sql, List<AgentId> agents, Function<Row, Optional<T>> read) {
+        return jdbc
+                .list(
+                        sql,
+                        parameters ->
+                                parameters
+                                        .uuids(agents.stream().map(AgentId::uuid).toList())
+                                        .uuid(rollout.id().uuid()),
+                        row -> read.apply(row).map(value -> Map.entry(agent(row), value)))
+                .stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public Map<AgentId, AgentFlow> flows(List<AgentId> agents) {
+        return new FlowStorePg(jdbc).find(agents);
+    }
+
+    @Override
+    public Map<AgentId, List<CollectorLogEntry>> logs(List<AgentId> agents, Instant since) {
+        return new FlowStorePg(jdbc).repeatedLogs(agents, since);
+    }
+
+    @Override
+    public Optional<byte[]> config(String hash) {
+        return rendered.apply(new ConfigHash(hash));
+    }
+
+    @Override
+    public List<SenderFailure> senders(List<AgentId> changed, Instant since) {
+        return senderFailures.find(rollout.change().fleet(), changed, since);
+    }
+
+    private static AgentId agent(Row row) {
+        return new AgentId(row.uuid("agent_id"));
+    }
+}

@@ -1,0 +1,280 @@
+package dev.myriarch.delivery.rollout.flow;
+
+import static dev.myriarch.delivery.rollout.RolloutStatus.COMPLETED;
+import static dev.myriarch.delivery.rollout.RolloutStatus.PAUSED;
+import static dev.myriarch.delivery.rollout.RolloutStatus.WAITING_APPROVAL;
+import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.HEALTHY;
+import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.IDLE;
+import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.UNAUTHORIZED;
+import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.check.Measurement;
+import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What the engine does with the analysis over time: later rounds, acceptance, proof and rollback.
+ */
+final class CanaryAnalysisPgTest {
+    private static final String WAVES =
+            "waves: [{name: canary, count: 1}, {name: all, percent: 100}]\n";
+    private static final String APPROVED =
+            "waves: [{name: canary, count: 1}, {name: all, percent: 100, requireApproval: true}]\n";
+    private static final Duration MINUTES = Duration.ofMinutes(3);
+
+    private static List<String> open(ReportingFleet fleet) {
+        return fleet.rollout().analysis().orElseThrow().findings().stream()
+                .filter(CheckFinding::isOpen)
+                .map(each -> each.subject().id())
+                .toList();
+    }
+
+    private static RolloutStatus status(ReportingFleet fleet) {
+        return fleet.rollout().state().status();
+    }
+
+    private static List<Integer> running(ReportingFleet fleet, int hosts, String change) {
+        return IntStream.rangeClosed(1, hosts)
+                .filter(host -> fleet.runs(host).equals(change))
+                .boxed()
+                .toList();
+    }
+
+    @Test
+    void aClearLossFailsTheTargetDuringTheBakeTime() {
+        try (ReportingFleet fleet = new ReportingFleet(3, WAVES + "healthWait: 1h", ON, HEALTHY)) {
+            Rollout paused = fleet.rollOut("bad", UNAUTHORIZED);
+
+            assertThat(fleet.started()).containsExactly("failed data_flow");
+            assertThat(Duration.between(paused.request().createdAt(), paused.state().updatedAt()))
+                    .isLessThan(Duration.ofSeconds(90));
+            Measurement measured =
+                    paused.analysis()
+                            .orElseThrow()
+                            .findings()
+                            .getFirst()
+                            .measurement()
+                            .orElseThrow();
+            assertThat(measured.series().getLast().changed()).isEqualTo(100);
+            assertThat(measured.series().getLast().control()).contains(0.0);
+            assertThat(fleet.database.rollouts().stillChanged(paused).failed()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aLossThatStartsAfterThePassFailsTheCanaryBeforeTheNextWave() {
+        try (ReportingFleet fleet = new ReportingFleet(3, APPROVED, ON, HEALTHY)) {
+            assertThat(fleet.rollOut("late", HEALTHY).state().status()).isEqualTo(WAITING_APPROVAL);
+            fleet.rates = change -> change.equals("late") ? UNAUTHORIZED : HEALTHY;
+            fleet.runFor(Duration.ofSeconds(30));
+
+            fleet.act(OperatorAction.APPROVE);
+
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
+            assertThat(fleet.started()).containsExactly("failed data_flow");
+        }
+    }
+
+    @Test
+    void aFailedAgentGetsItsPreviousConfigurationWhileTheRolloutStaysPaused() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(3, WAVES + "rollbackFailedAgents: true", ON, HEALTHY)) {
+            RolloutId id = fleet.rollOut("bad", UNAUTHORIZED).id();
+            fleet.runFor(MINUTES);
+
+            assertThat(status(fleet)).isEqualTo(PAUSED);
+            assertThat(running(fleet, 3, "good")).hasSize(3);
+            assertThat(fleet.database.rollouts().stillChanged(fleet.rollout()).agents()).isZero();
+
+            fleet.act(OperatorAction.RETRY_FAILED);
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
+            assertThat(fleet.started()).containsExactly("failed data_flow");
+
+            fleet.rates = _ -> HEALTHY;
+            fleet.act(OperatorAction.RESUME);
+            fleet.runFor(Duration.ofSeconds(10));
+            if (status(fleet) == WAITING_APPROVAL) {
+                fleet.act(OperatorAction.APPROVE);
+            }
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);
+            fleet.runFor(MINUTES);
+            assertThat(fleet.rollout().id())
+                    .as("the failed agent gets no new rollout")
+                    .isEqualTo(id);
+            assertThat(running(fleet, 3, "good")).hasSize(1);
+        }
+    }
+
+    @Test
+    void acceptingOneFindingLeavesTheOtherOpen() {
+        try (ReportingFleet fleet = new ReportingFleet(3, WAVES, ON, HEALTHY)) {
+            Rollout paused = fleet.rollOut("both", new Rates("otlp_http/gateway", 30, 0, 3, 0, 0));
+
+            assertThat(open(fleet))
+                    .containsExactly(
+                            "volume_fell:receiver:otlp:logs",
+                            "output_fell:exporter:otlp_http/gateway:logs");
+            assertThat(paused.state().reason())
+                    .contains("from 100 to 30 a second", "from 100 to 3 a second");
+            assertThatThrownBy(() -> fleet.act(OperatorAction.ACCEPT_FINDING, "volume_fell"))
+                    .hasMessageContaining("these are open: volume_fell:receiver");
+
+            fleet.act(OperatorAction.ACCEPT_FINDING, "volume_fell:receiver:otlp:logs");
+            fleet.runFor(MINUTES);
+
+            assertThat(status(fleet)).isEqualTo(PAUSED);
+            assertThat(open(fleet)).containsExactly("output_fell:exporter:otlp_http/gateway:logs");
+            assertThat(fleet.rollout().state().reason()).doesNotContain("otlp: logs fell");
+            assertThat(fleet.started()).containsExactly("verifying");
+
+            fleet.act(OperatorAction.ACCEPT_FINDING, "output_fell:exporter:otlp_http/gateway:logs");
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);
+        }
+    }
+
+    @Test
+    void aPauseEndsWhenItsCauseGoesAwayAndNotWhenItCanNoLongerBeMeasured() {
+        try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
+            fleet.rollOut("filter", Rates.sending(10));
+            for (int step = 0; step < 45; step++) {
+                fleet.step(Duration.ofMinutes(4));
+            }
+            assertThat(status(fleet)).isEqualTo(PAUSED);
+
+            fleet.rates = _ -> HEALTHY;
+            fleet.runFor(Duration.ofMinutes(10));
+
+            assertThat(status(fleet)).isEqualTo(COMPLETED);
+        }
+    }
+
+    @Test
+    void aRollbackAfterAFixReturnsToTheConfigurationBeforeTheQuestionedOne() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(2, WAVES + "onFailure: rollback", ON, HEALTHY)) {
+            fleet.rollOut("filter", Rates.sending(10));
+            fleet.rollOut("bad", UNAUTHORIZED);
+            fleet.runFor(MINUTES);
+
+            assertThat(running(fleet, 2, "good")).hasSize(2);
+        }
+    }
+
+    @Test
+    void theCanaryIsTheHostWithTraffic() {
+        try (ReportingFleet fleet = new ReportingFleet(8, WAVES, ON, IDLE)) {
+            fleet.ownRates.put(5, HEALTHY);
+            fleet.runFor(MINUTES);
+            fleet.commit("next", ON);
+            fleet.runFor(Duration.ofSeconds(30));
+
+            assertThat(running(fleet, 8, "next")).containsExactly(5);
+        }
+    }
+
+    @Test
+    void afterAnIdleCanaryOneHostWithTrafficGoesAlone() {
+        try (ReportingFleet fleet = new ReportingFleet(4, WAVES, ON, IDLE)) {
+            fleet.commit("bad", ON);
+            fleet.runFor(Duration.ofSeconds(30));
+            fleet.ownRates.put(running(fleet, 4, "bad").getFirst(), IDLE);
+            fleet.rates = change -> change.equals("bad") ? UNAUTHORIZED : HEALTHY;
+
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
+            assertThat(fleet.started()).containsExactly("succeeded unproven", "failed data_flow");
+        }
+    }
+
+    @Test
+    void aPolicyCanPauseWhenNoHostCanProveTheChange() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(3, WAVES + "dataFlow: {onInconclusive: pause}", ON, IDLE)) {
+            assertThat(fleet.rollOut("next", IDLE).state().status()).isEqualTo(PAUSED);
+            assertThat(running(fleet, 3, "next")).hasSize(1);
+
+            fleet.act(OperatorAction.ACCEPT_FINDING, open(fleet).getFirst());
+
+            assertThat(fleet.runUntilStopped().analysis().orElseThrow().result())
+                    .isEqualTo(CheckResult.INCONCLUSIVE);
+            assertThat(status(fleet)).isEqualTo(COMPLETED);
+        }
+    }
+
+    @Test
+    void aCanaryAfterAnOutageOfTheServerIsComparedWithTheReportsBeforeIt() {
+        try (ReportingFleet fleet = new ReportingFleet(3, WAVES, ON, HEALTHY)) {
+            fleet.database.clock().advance(Duration.ofMinutes(5));
+            fleet.commit("sampled", ON);
+            fleet.database.run();
+            fleet.rates =
+                    change ->
+                            change.equals("sampled")
+                                    ? new Rates("otlp_http/gateway", 100, 0, 1, 0, 0)
+                                    : Rates.SILENT;
+            fleet.runFor(Duration.ofSeconds(20));
+
+            fleet.runUntilStopped();
+
+            assertThat(open(fleet)).containsExactly("output_fell:exporter:otlp_http/gateway:logs");
+        }
+    }
+
+    @Test
+    void removingSelfTelemetryTogetherWithAPipelineChangeWaitsAfterTheCanary() {
+        try (ReportingFleet fleet = new ReportingFleet(3, WAVES, ON, HEALTHY)) {
+            fleet.commit("bad", "");
+
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(WAITING_APPROVAL);
+            assertThat(running(fleet, 3, "bad")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aRegressionIsReportedOnceAndOnlyWithinAnHour() {
+        try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
+            fleet.rollOut("next", HEALTHY);
+            fleet.rates = _ -> UNAUTHORIZED;
+            fleet.runFor(MINUTES);
+
+            assertThat(status(fleet)).isEqualTo(COMPLETED);
+            assertThat(fleet.rollout().analysis().orElseThrow().regressions()).hasSize(1);
+            assertThat(fleet.database.notices()).containsOnlyOnce("rollout.regression");
+
+            fleet.rates = _ -> HEALTHY;
+            fleet.runFor(MINUTES);
+            assertThat(open(fleet)).isEmpty();
+
+            fleet.step(Analysis.WATCH);
+            fleet.rates = _ -> UNAUTHORIZED;
+            fleet.runFor(MINUTES);
+            assertThat(open(fleet)).isEmpty();
+        }
+    }
+
+    @Test
+    void aCollectorThatKeepsRestartingAfterItsPassFails() {
+        try (ReportingFleet fleet = new ReportingFleet(3, APPROVED, ON, HEALTHY)) {
+            fleet.rollOut("next", HEALTHY);
+            int canary = running(fleet, 3, "next").getFirst();
+            for (int restart = 0; restart < 3; restart++) {
+                fleet.restart(canary, "next");
+                fleet.runFor(Duration.ofSeconds(40));
+            }
+
+            assertThat(open(fleet)).containsExactly("crash_loop");
+            assertThat(status(fleet)).isEqualTo(PAUSED);
+        }
+    }
+}
