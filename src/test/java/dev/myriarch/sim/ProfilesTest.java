@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.sim.agent.Host;
+import dev.myriarch.sim.agent.Site;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,15 +14,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProfilesTest {
     @TempDir private Path folder;
 
-    @Test
-    void printfPatternIsRefusedWithTheFormThatWorks() throws IOException {
-        Path file = file("groups: [{hostnamePattern: lab-%02d}]");
-        assertThatThrownBy(() -> Profiles.find(file.toString()))
-                .hasMessageContaining("for %02d write {n:2}");
+    @ParameterizedTest
+    @CsvSource({"lab-%02d, lab-07", "lab-%d, lab-7", "%03d-{n}, 007-7", "lab-100%, lab-100%"})
+    void printfNumberInANameIsFilledIn(String pattern, String seventh) throws IOException {
+        Path file = file("groups: [{hostnamePattern: '" + pattern + "'}]");
+        String read = Profiles.find(file.toString()).groups().getFirst().names().host();
+        assertThat(NamePattern.fill(read, new Site("", "", "", "", ""), "", 7)).isEqualTo(seventh);
     }
 
     @Test
