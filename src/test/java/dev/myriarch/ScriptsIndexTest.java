@@ -42,13 +42,18 @@ final class ScriptsIndexTest {
 
     /** The manuals of releases 84f79b24 and 5a68ec60 tell users to run these. */
     private static final Map<String, String> OLD_PATHS =
-            Map.of(
-                    "package-images", "package/images",
-                    "package-myrctl", "package/myrctl",
-                    "package-server", "package/server",
-                    "package-updater", "package/updater",
-                    "peers", "tools/peers",
-                    "scale", "bench/scale");
+            Map.ofEntries(
+                    Map.entry("check-delivery", "checks/delivery"),
+                    Map.entry("check-relays", "checks/relays"),
+                    Map.entry("check-upgrade", "checks/upgrade"),
+                    Map.entry("faults", "checks/faults"),
+                    Map.entry("opamp-go-soak", "checks/opamp-go-soak"),
+                    Map.entry("package-images", "package/images"),
+                    Map.entry("package-myrctl", "package/myrctl"),
+                    Map.entry("package-server", "package/server"),
+                    Map.entry("package-updater", "package/updater"),
+                    Map.entry("peers", "tools/peers"),
+                    Map.entry("scale", "bench/scale"));
 
     @Test
     void theIndexHasOneRowForEachScript() throws IOException {
