@@ -27,9 +27,8 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- if and .Values.updater.enabled (eq .Values.mode "node") }}
 {{- fail "updater.enabled: only gateways have a volume that is theirs alone; on nodes change collector.tag" }}
 {{- end }}
-{{- /* Matches 0.100 to 0.150 only: the tag of a custom distribution need not be an upstream version. */}}
-{{- if and (semverCompare ">=0.153.0-0" .Values.supervisor.tag) (regexMatch "^v?0\\.1([0-4][0-9]|50)\\." .Values.collector.tag) }}
-{{- fail (printf "collector.tag: supervisor %s cannot start collector %s, which rejects its telemetry settings; raise collector.tag to 0.151.0 or newer, or set supervisor.tag to the collector's version" .Values.supervisor.tag .Values.collector.tag) }}
+{{- if and .Values.supervisor.digest (ne (include "collector.supervisorTag" .) .Values.supervisor.tag) }}
+{{- fail (printf "supervisor.digest: supervisor %s cannot start collector %s, which rejects its telemetry settings; raise collector.tag to 0.151.0 or newer, or set supervisor.tag to the version of the digest, which must be older than 0.153.0" .Values.supervisor.tag .Values.collector.tag) }}
 {{- end }}
 {{- if .Values.preflight.enabled }}
 {{- include "collector.exists" (list . .Values.token) }}
@@ -59,6 +58,23 @@ Refuses a Secret or ConfigMap that lacks its key: pods would wait for it without
 {{ .Values.updater.enabled | ternary (printf "/data/collector/current/%s" .Values.collector.binary) (printf "/programs/%s" .Values.collector.binary) }}
 {{- end }}
 
+{{/*
+The supervisor's version. From 0.153.0 a supervisor writes telemetry settings that a collector before 0.151.0 rejects,
+so such a collector gets 0.149.0. Matches 0.100 to 0.150 only: the tag of a custom distribution need not be an upstream
+version.
+*/}}
+{{- define "collector.supervisorTag" -}}
+{{- if and (semverCompare ">=0.153.0-0" .Values.supervisor.tag) (regexMatch "^v?0\\.1([0-4][0-9]|50)\\." .Values.collector.tag) -}}
+0.149.0
+{{- else -}}
+{{ .Values.supervisor.tag }}
+{{- end -}}
+{{- end }}
+
+{{- define "collector.supervisorImage" -}}
+{{ include "collector.image" (merge (dict "tag" (include "collector.supervisorTag" .)) .Values.supervisor) }}
+{{- end }}
+
 {{/* SupervisorFilesTest holds it equal to deploy/templates/supervisor.yaml. */}}
 {{- define "collector.supervisor" -}}
 server:
@@ -75,7 +91,7 @@ capabilities:
   reports_health: true
   reports_available_components: true
   reports_heartbeat: true
-  {{- if semverCompare "<0.161.0-0" .Values.supervisor.tag }}
+  {{- if semverCompare "<0.161.0-0" (include "collector.supervisorTag" .) }}
   reports_remote_config: true
   {{- end }}
 agent:
@@ -87,13 +103,13 @@ agent:
   config_apply_timeout: 30s
   bootstrap_timeout: 15s
   validate_config: true
-  {{- if semverCompare ">=0.159.0-0" .Values.supervisor.tag }}
+  {{- if semverCompare ">=0.159.0-0" (include "collector.supervisorTag" .) }}
   automatic_config_rollback: true
   {{- end }}
-  {{- if semverCompare ">=0.157.0-0" .Values.supervisor.tag }}
+  {{- if semverCompare ">=0.157.0-0" (include "collector.supervisorTag" .) }}
   collector_crash_log_snippet_kib: 3
   {{- end }}
-  {{- if semverCompare ">=0.164.1-0" .Values.supervisor.tag }}
+  {{- if semverCompare ">=0.164.1-0" (include "collector.supervisorTag" .) }}
   stop_grace_period: 15s
   {{- end }}
   description:

@@ -42,7 +42,7 @@ spec:
   # The image of the collector has no program but the collector, so that of the supervisor lends it "cp".
   initContainers:
     - name: copy-supervisor
-      image: {{ include "collector.image" .Values.supervisor }}
+      image: {{ include "collector.supervisorImage" . }}
       command: [/bin/sh, -c, "cp -fL /bin/cp /lib/*.so* /tools && cp -f /usr/local/bin/opampsupervisor /programs"]
       {{- include "collector.container" . | nindent 6 }}
       volumeMounts:
@@ -61,7 +61,7 @@ spec:
       image: {{ include "collector.image" (merge (deepCopy .Values.updater) (dict "tag" .Chart.AppVersion)) }}
       args: [container, --config, /etc/collector/config/updater.yaml]
       {{- else }}
-      image: {{ include "collector.image" .Values.supervisor }}
+      image: {{ include "collector.supervisorImage" . }}
       args: [--config, /etc/collector/config/supervisor.yaml]
       # Every supervisor stops its collector on SIGINT; older ones leave it running on SIGTERM.
       lifecycle:
