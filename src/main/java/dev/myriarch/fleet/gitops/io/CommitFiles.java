@@ -93,7 +93,7 @@ public final class CommitFiles {
     /** What was left out, and why. */
     public List<Issue> issues() {
         List<Issue> all = new ArrayList<>(issues);
-        all.addAll(ignored.warnings());
+        all.addAll(ignored.warnings(chosen.stream().map(Entry::path).toList()));
         if (isFull()) {
             all.add(DirectoryListing.tooMany(limits));
         } else if (total > limits.totalBytes()) {

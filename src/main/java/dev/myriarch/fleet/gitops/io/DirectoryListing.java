@@ -41,7 +41,7 @@ record DirectoryListing(List<Found> found, List<Issue> issues) {
         Walk walk = new Walk(root, limits);
         Files.walkFileTree(root, Set.of(), MAX_DEPTH, walk);
         walk.found.sort(Comparator.comparing(Found::path));
-        walk.issues.addAll(walk.ignored.warnings());
+        walk.issues.addAll(walk.ignored.warnings(walk.found.stream().map(Found::path).toList()));
         return new DirectoryListing(walk.found, walk.issues);
     }
 

@@ -2,10 +2,13 @@ package dev.myriarch.fleet.gitops.io;
 
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.platform.domain.IssueCode;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Collects the files that are not read although their names suggest an object or an inventory.
@@ -43,14 +46,32 @@ final class IgnoredFiles {
         }
     }
 
-    /** Sorted by path. */
-    List<Issue> warnings() {
-        return paths.stream().map(IgnoredFiles::warning).toList();
+    /**
+     * Sorted by path. {@code hosts.csv} beside {@code hosts.yaml} is taken for its source, and gets
+     * no warning.
+     *
+     * @param read the paths of the files that are read
+     */
+    List<Issue> warnings(Collection<String> read) {
+        Set<String> converted =
+                read.stream().map(IgnoredFiles::withoutExtension).collect(Collectors.toSet());
+        return paths.stream()
+                .filter(path -> !(isInventory(path) && converted.contains(withoutExtension(path))))
+                .map(IgnoredFiles::warning)
+                .toList();
+    }
+
+    private static String withoutExtension(String path) {
+        return path.replaceFirst("\\.\\w+$", "");
+    }
+
+    private static boolean isInventory(String path) {
+        return INVENTORY.matcher(path.toLowerCase(Locale.ROOT)).matches();
     }
 
     private static Issue warning(String path) {
         String fix =
-                INVENTORY.matcher(path.toLowerCase(Locale.ROOT)).matches()
+                isInventory(path)
                         ? "convert it with \"myrctl import inventory FILE\", then move it out of this directory"
                         : "if it contains objects, rename it to end in .yaml; otherwise move it out of this directory";
         return new Issue(

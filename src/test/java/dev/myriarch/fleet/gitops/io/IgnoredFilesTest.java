@@ -31,6 +31,8 @@ final class IgnoredFilesTest {
                     "inventory/README.md",
                     "inventory/.old/hosts.csv",
                     "inventory/a.yaml.bak",
+                    "inventory/stores.csv",
+                    "inventory/stores.yaml",
                     "renovate.json",
                     "fleets/fleet.schema.json",
                     "samples/hosts.csv",
