@@ -414,6 +414,7 @@ paths:
       summary: List agents
       parameters:
         - {$ref: "#/components/parameters/q"}
+        - {$ref: "#/components/parameters/strict"}
         - {$ref: "#/components/parameters/status"}
         - {$ref: "#/components/parameters/health"}
         - {$ref: "#/components/parameters/healthy"}
@@ -2710,8 +2711,16 @@ components:
         Search text, case-insensitive: words and globs (`chi-*`) from the host name, ID, version or an
         attribute or label value; filters such as `fleet=edge`, `version<0.160.0`, `receiver=nginx` or
         `blueprint=base`; or an attribute such as `site.name="New York"`. Terms combine with `OR` and
-        parentheses, and a leading dash negates one. An unknown key is a 400 with a suggestion.
+        parentheses, and a leading dash negates one. An unknown key or value matches no agent; the
+        list and the facets then have `warnings` with a suggestion. Invalid syntax is a 400.
       schema: {type: string, maxLength: 500}
+    strict:
+      name: strict
+      in: query
+      description: |
+        For selecting the agents of an action: what would be a warning about `q` is a 400, and a built-in
+        key never matches an attribute of the same name
+      schema: {type: boolean}
     state:
       name: state
       in: query
@@ -3210,6 +3219,7 @@ components:
         total: {type: integer, format: int64}
         limit: {type: integer}
         offset: {type: integer}
+        warnings: {type: array, items: {type: string}, description: Probable mistakes in the search; absent if there are none}
         page:
           {type: integer,
            deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: offset}
@@ -4000,6 +4010,7 @@ components:
         syncStates: {type: array, items: {$ref: "#/components/schemas/FacetCount"}}
         causes: {type: array, items: {$ref: "#/components/schemas/FacetCount"}}
         updaters: {type: array, items: {$ref: "#/components/schemas/FacetCount"}}
+        warnings: {type: array, items: {type: string}, description: Probable mistakes in the search; absent if there are none}
         dimensions:
           {type: array, items: {$ref: "#/components/schemas/Facet"},
            deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: "status, health, kinds, versions, fleets, configSync, configProof, osTypes, siteTypes, countries"}

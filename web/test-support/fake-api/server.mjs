@@ -125,16 +125,17 @@ function fieldOf(dimension, agent) {
   return String(agent[/** @type {keyof AgentSummary} */ (dimension)] ?? '');
 }
 
+/** The fake knows no search key. @param {URLSearchParams} query */
+function searchWarnings(query) {
+  const key = /([\w.]+)=/.exec(query.get('q') ?? '')?.[1];
+  return key ? { warnings: [`unknown search key ${key}`] } : {};
+}
+
 /** @param {State} state @param {URLSearchParams} query @param {string} [except] */
 function matching(state, query, except) {
-  const text = (query.get('q') ?? '').toLowerCase();
-  if (text.includes('='))
-    throw new Problem(
-      400,
-      'bad_request',
-      'Bad request',
-      `unknown search key ${text.split('=')[0]}`,
-    );
+  const text = (query.get('q') ?? '').toLowerCase().replace(/^-[\w.]+=\S+$/, '');
+  if (text.startsWith('('))
+    throw new Problem(400, 'bad_request', 'Bad request', 'the ( at position 1 is not closed');
   return [...state.agents.values()].filter(({ detail }) => {
     const { summary, agent } = detail;
     const attributes = { ...agent.nonIdentifyingAttributes, ...agent.identifyingAttributes };
@@ -184,6 +185,7 @@ function facets(state, query) {
   const attribute = (name) => counted(name, ({ agent }) => agent.nonIdentifyingAttributes[name]);
   return {
     total: matching(state, query).length,
+    ...searchWarnings(query),
     ...Object.fromEntries(fields),
     siteTypes: attribute('site.type'),
     countries: attribute('site.country'),
@@ -229,6 +231,7 @@ function page(state, query) {
     );
   return {
     items: all.slice(offset, offset + limit),
+    ...searchWarnings(query),
     total: all.length,
     limit,
     offset,

@@ -89,12 +89,25 @@ describe('the page of the agents', () => {
     fireEvent.change(field, { target: { value: 'gw-' } });
     await screen.findByText('1–8 of 8');
     expect(currentAddress()).toBe('/agents?q=gw-');
-    fireEvent.change(field, { target: { value: 'compnent=nginx' } });
+    fireEvent.change(field, { target: { value: '(gw' } });
     if (field.form) fireEvent.submit(field.form);
-    expect(currentAddress()).toBe('/agents?q=compnent%3Dnginx');
-    expect((await screen.findByRole('alert')).textContent).toBe('Unknown search key compnent');
+    expect(currentAddress()).toBe('/agents?q=%28gw');
+    expect((await screen.findByRole('alert')).textContent).toBe(
+      'The ( at position 1 is not closed',
+    );
     expect(screen.queryByRole('table')).toBeNull();
     expect(screen.queryByText(/matching|No agents match/)).toBeNull();
+  });
+
+  it('shows a warning beside the result, and allows no bulk action on it', async () => {
+    await startApi();
+    renderPage(<AgentsPage />, '/agents?q=-maintenace%3Dtrue');
+    expect((await screen.findByRole('alert')).textContent).toBe('Unknown search key maintenace');
+    fireEvent.click(await screen.findByLabelText('Select all on this page'));
+    const restart = screen.getByRole('button', { name: 'Restart…' });
+    await waitFor(() => expect(restart.title).toMatch(/correct the search first/i));
+    fireEvent.click(restart);
+    expect(screen.queryByRole('dialog')).toBeNull();
   });
 
   it('restarts a selection, skips offline agents and keeps failed ones selected', async () => {

@@ -69,6 +69,7 @@ export default function AgentsPage() {
 
   const counted = view === 'list' ? agents : facets;
   const mistake = useSearchMistake(filter.q, counted);
+  const warnings = (counted.isPlaceholderData ? undefined : counted.data?.warnings) ?? [];
   const selection = useSelection(
     JSON.stringify([filter.q, filter.values, filter.attributes]),
     agents.data?.items ?? [],
@@ -122,12 +123,12 @@ export default function AgentsPage() {
           }}
         />
       </FilterBar>
-      {mistake && (
-        <p role="alert" className={styles.mistake}>
+      {(mistake ? [mistake] : warnings).map((advice) => (
+        <p key={advice} role="alert" className={styles.mistake}>
           <Icon name="warning" />
-          {sentence(mistake)}
+          {sentence(advice)}
         </p>
-      )}
+      ))}
       <div className={styles.layout} hidden={mistake !== undefined}>
         {!narrow && (
           <aside className={styles.facets} aria-label="Filters">
@@ -163,7 +164,7 @@ export default function AgentsPage() {
           </ErrorBoundary>
         </section>
       </div>
-      {view === 'list' && <BulkActions selection={selection} />}
+      {view === 'list' && <BulkActions selection={selection} searchWarning={warnings[0]} />}
       {narrow && (
         <Dialog title="Filters" open={facetsOpen} onClose={() => setFacetsOpen(false)}>
           {list}

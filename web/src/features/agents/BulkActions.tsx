@@ -23,8 +23,17 @@ function targetsOf(action: BulkAction, selection: Selection): AgentSummary[] {
   return selection.agents.filter((agent) => agent.status !== action.skips);
 }
 
-/** Restart, resync and delete for the selected agents. Agents that fail stay selected. */
-export function BulkActions({ selection }: { selection: Selection }) {
+/**
+ * Restart, resync and delete for the selected agents. Agents that fail stay selected. A search with
+ * a warning allows no action: a misspelt exclusion lists the agents that it was meant to leave out.
+ */
+export function BulkActions({
+  selection,
+  searchWarning,
+}: {
+  selection: Selection;
+  searchWarning: string | undefined;
+}) {
   const client = useQueryClient();
   // The agents are fixed when the dialog opens: the list below it keeps changing.
   const [asked, setAsked] = useState<{ action: BulkAction; agents: AgentSummary[] }>();
@@ -50,7 +59,12 @@ export function BulkActions({ selection }: { selection: Selection }) {
           <ActionButton
             key={action.verb}
             action={action}
-            allowed={targetsOf(action, selection).length > 0}
+            allowed={searchWarning === undefined && targetsOf(action, selection).length > 0}
+            reason={
+              searchWarning === undefined
+                ? `every selected agent is ${action.skips}`
+                : `correct the search first: ${searchWarning}`
+            }
             pending={run.isPending}
             onClick={() => {
               run.reset();
@@ -88,14 +102,15 @@ export function BulkActions({ selection }: { selection: Selection }) {
 function ActionButton({
   action,
   allowed,
+  reason,
   ...button
 }: {
   action: BulkAction;
   allowed: boolean;
+  reason: string;
   pending: boolean;
   onClick: () => void;
 }) {
-  const reason = `every selected agent is ${action.skips}`;
   return (
     <Button refused={useRefusal(action.permission, { allowed, reason })} {...button}>
       {action.verb}…

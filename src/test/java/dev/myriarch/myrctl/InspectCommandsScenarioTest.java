@@ -171,7 +171,12 @@ class InspectCommandsScenarioTest {
                                 "-f",
                                 "status=config_failed"))
                 .isEmpty();
-        fails(2, "did you mean component", "get", "agents", "-q", "compnent=nginx");
+        CommandRun unknownKey = run("get", "agents", "-o=name", "-q", "-compnent=nginx");
+        assertThat(unknownKey.exitCode()).isZero();
+        assertThat(unknownKey.out()).isNotEmpty().doesNotContain("warning");
+        assertThat(unknownKey.err())
+                .contains("warning: unknown search key compnent; did you mean component?");
+        fails(2, "did you mean component", "agent", "restart", "-q", "-compnent=nginx", "--yes");
         CommandRun misspelt = run("get", "agents", "-q", "component=ngnix");
         assertThat(misspelt.exitCode()).isZero();
         assertThat(misspelt.err()).contains("no agents match", "exact type");

@@ -9,10 +9,12 @@ import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -47,6 +49,7 @@ public final class GetCommand implements Callable<Integer> {
             Pattern.compile("(?i)\\b(component|receiver|processor|exporter|connector|extension)=");
 
     private final CliContext cli;
+    private final Set<String> printedWarnings = new HashSet<>();
 
     @Mixin private final ResourceArguments resource = new ResourceArguments();
 
@@ -110,16 +113,28 @@ public final class GetCommand implements Callable<Integer> {
                         format,
                         () ->
                                 name.map(one -> List.of(client.get(one).summary()))
-                                        .orElseGet(() -> client.list(query, most).items()));
+                                        .orElseGet(() -> list(client, query, most).items()));
             }
             if (name.isPresent()) {
                 ResourceClient.Item item = client.get(name.get());
                 print(format, item.detail(), () -> rows(format, kind, List.of(item.summary())));
             } else {
-                printList(format, kind, client.list(query, most));
+                printList(format, kind, list(client, query, most));
             }
             return 0;
         }
+    }
+
+    /** Prints each warning once, also while watching. */
+    private ResourceClient.Found list(ResourceClient client, List<Parameter> query, int most) {
+        ResourceClient.Found found = client.list(query, most);
+        for (String warning : found.warnings()) {
+            if (printedWarnings.add(warning)) {
+                cli.err().println("warning: " + OutputText.plain(warning));
+                cli.err().flush();
+            }
+        }
+        return found;
     }
 
     private void printList(String format, ResourceTable kind, ResourceClient.Found found) {

@@ -17,8 +17,9 @@ record ResourceClient(RestClient server, ResourceTable kind) {
 
     /**
      * @param total how many match, also beyond the limit
+     * @param warnings of the server about the search
      */
-    record Found(List<Value> items, long total) {}
+    record Found(List<Value> items, long total, List<String> warnings) {}
 
     /**
      * @param detail all that the server returns about it
@@ -30,7 +31,8 @@ record ResourceClient(RestClient server, ResourceTable kind) {
         if (!accepts("offset")) {
             List<Value> items =
                     ResponseFields.list(server.get(kind.operation(), Map.of(), filters), "items");
-            return new Found(items.subList(0, Math.min(limit, items.size())), items.size());
+            return new Found(
+                    items.subList(0, Math.min(limit, items.size())), items.size(), List.of());
         }
         List<Value> items = new ArrayList<>();
         while (true) {
@@ -49,7 +51,7 @@ record ResourceClient(RestClient server, ResourceTable kind) {
             items.addAll(found);
             long total = ResponseFields.number(page, "total");
             if (found.isEmpty() || items.size() >= Math.min(limit, total)) {
-                return new Found(items, total);
+                return new Found(items, total, page.at("warnings").textsOrEmpty());
             }
         }
     }

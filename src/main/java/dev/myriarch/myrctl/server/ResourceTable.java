@@ -22,8 +22,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The kinds that {@code myrctl get} lists, each with its API operation and columns. Tables are for
- * people and may change. CSV is for programs: it has the API's values, and its columns stay.
+ * The kinds that {@code myrctl get} lists, each with its API operation and columns. A released
+ * column keeps its title and place, so a new one goes to the end. Tables have the web UI's terms,
+ * and CSV has the API's values.
  */
 enum ResourceTable {
     AGENTS(

@@ -35,6 +35,7 @@ import dev.myriarch.platform.gen.IdentityConflictDto;
 import dev.myriarch.platform.gen.RolloutTargetDto;
 import dev.myriarch.platform.gen.SharedTroubleDto;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,12 +86,14 @@ final class AgentBodies {
         }
     }
 
-    static AgentSummaryPageDto page(AgentPage page, Surroundings around) {
+    static AgentSummaryPageDto page(
+            AgentPage page, Surroundings around, Collection<String> warnings) {
         return new AgentSummaryPageDto(
                 page.items().stream().map(agent -> summary(agent, around)).toList(),
                 page.total(),
                 page.limit(),
-                page.offset());
+                page.offset(),
+                unlessEmpty(warnings));
     }
 
     static AgentSummaryDto summary(Agent agent, Surroundings around) {
@@ -285,6 +288,10 @@ final class AgentBodies {
     }
 
     static AgentFacetsDto facets(AgentFacets facets) {
+        return facets(facets, List.of());
+    }
+
+    static AgentFacetsDto facets(AgentFacets facets, Collection<String> warnings) {
         return new AgentFacetsDto(
                 facets.total(),
                 counts(facets, "status"),
@@ -301,7 +308,12 @@ final class AgentBodies {
                 counts(facets, "healthState"),
                 counts(facets, "syncState"),
                 counts(facets, "cause"),
-                counts(facets, "updater"));
+                counts(facets, "updater"),
+                unlessEmpty(warnings));
+    }
+
+    private static Optional<List<String>> unlessEmpty(Collection<String> warnings) {
+        return warnings.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(warnings));
     }
 
     /** With the fleets that an ambiguous agent would belong to. */

@@ -44,9 +44,12 @@ import dev.myriarch.platform.gen.Query;
 import dev.myriarch.platform.gen.RolloutTargetDto;
 import dev.myriarch.platform.gen.SharedTroubleDto;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -195,10 +198,16 @@ public final class AgentHandlers {
         Query query = request.required(Query.class);
         OutdatedCollectors outdated = outdated();
         FleetScope fleets = VisibleAgents.fleets(request);
+        Set<String> warnings = new LinkedHashSet<>();
+        boolean isStrict = AgentQueries.flag(query, "strict").orElse(false);
+        SearchTerms search =
+                isStrict
+                        ? SearchTerms.strict(agents.vocabulary(fleets), this::fleetsByBlueprint)
+                        : lenientSearch(request, warnings::add);
         Optional<AgentQuery> wanted =
                 AgentQueries.list(
                                 query, flag -> outdated.versions(flag, agents.collectorVersions()))
-                        .map(each -> narrowed(each, request, outdated));
+                        .map(each -> narrowed(each, request, outdated, search));
         ListFormat format = ListFormat.of(query.text("format"), request.header("Accept"));
         Optional<ListPosition> after = AgentQueries.after(query, format);
         if (format != ListFormat.JSON) {
@@ -225,7 +234,8 @@ public final class AgentHandlers {
                                         0,
                                         query.integer("limit"),
                                         query.integer("offset")));
-        return ApiResponse.json(AgentBodies.page(page, around(page.items(), outdated)).toValue());
+        return ApiResponse.json(
+                AgentBodies.page(page, around(page.items(), outdated), warnings).toValue());
     }
 
     /** An agent may have moved to a hidden fleet since the download began. */
@@ -239,14 +249,17 @@ public final class AgentHandlers {
     }
 
     private ApiResponse facets(ApiRequest request) {
+        Set<String> warnings = new LinkedHashSet<>();
         AgentFacets facets =
-                counted(request).map(agents::facets).orElseGet(() -> new AgentFacets(Map.of(), 0));
-        return ApiResponse.json(AgentBodies.facets(facets).toValue());
+                counted(request, warnings::add)
+                        .map(agents::facets)
+                        .orElseGet(() -> new AgentFacets(Map.of(), 0));
+        return ApiResponse.json(AgentBodies.facets(facets, warnings).toValue());
     }
 
     private ApiResponse heatmap(ApiRequest request) {
         AgentHeatmap heatmap =
-                counted(request)
+                counted(request, _ -> {})
                         .map(each -> agents.map(each, MAPPED))
                         .orElseGet(() -> new AgentHeatmap(List.of(), 0));
         return ApiResponse.json(AgentBodies.heatmap(heatmap).toValue());
@@ -254,32 +267,37 @@ public final class AgentHandlers {
 
     private ApiResponse workloads(ApiRequest request) {
         return ApiResponse.json(
-                WorkloadBodies.list(counted(request).map(agents::workloads).orElse(List.of()))
+                WorkloadBodies.list(
+                                counted(request, _ -> {}).map(agents::workloads).orElse(List.of()))
                         .toValue());
     }
 
     /** Whom facets, workloads and the heat map count; empty when nobody can match. */
-    private Optional<AgentQuery> counted(ApiRequest request) {
+    private Optional<AgentQuery> counted(ApiRequest request, Consumer<String> warnings) {
         OutdatedCollectors outdated = outdated();
         return AgentQueries.facets(
                         request.required(Query.class),
                         flag -> outdated.versions(flag, agents.collectorVersions()))
-                .map(each -> narrowed(each, request, outdated));
+                .map(each -> narrowed(each, request, outdated, lenientSearch(request, warnings)));
     }
 
-    private AgentQuery narrowed(AgentQuery query, ApiRequest request, OutdatedCollectors outdated) {
-        return searched(
-                AgentQueries.flag(request.required(Query.class), "outdated")
+    /** Narrows the query by {@code outdated}, the caller's fleets and the search text. */
+    private static AgentQuery narrowed(
+            AgentQuery query, ApiRequest request, OutdatedCollectors outdated, SearchTerms search) {
+        Query parameters = request.required(Query.class);
+        return search.narrow(
+                AgentQueries.flag(parameters, "outdated")
                         .map(flag -> outdated.narrow(query, flag))
-                        .orElse(query),
-                request);
+                        .orElse(query)
+                        .within(VisibleAgents.fleets(request)),
+                parameters.text("q").orElse(""));
     }
 
-    /** Narrows the query to the caller's fleets and the search text. */
-    private AgentQuery searched(AgentQuery query, ApiRequest request) {
-        FleetScope fleets = VisibleAgents.fleets(request);
-        return new SearchTerms(agents.vocabulary(fleets), this::fleetsByBlueprint)
-                .narrow(query.within(fleets), request.required(Query.class).text("q").orElse(""));
+    private SearchTerms lenientSearch(ApiRequest request, Consumer<String> warnings) {
+        return SearchTerms.lenient(
+                agents.vocabulary(VisibleAgents.fleets(request)),
+                this::fleetsByBlueprint,
+                warnings);
     }
 
     private Map<String, List<String>> fleetsByBlueprint() {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,11 +32,14 @@ import java.util.stream.Stream;
  * values that exist, so that the database answers them from its counts.
  *
  * @param blueprints for each blueprint, the fleets that use or inherit it
+ * @param mistakes receives advice on an unknown key or value, which matches no agent
  */
 record ComparisonResolver(
-        AgentVocabulary vocabulary, Supplier<Map<String, List<String>>> blueprints) {
+        AgentVocabulary vocabulary,
+        Supplier<Map<String, List<String>>> blueprints,
+        Consumer<String> mistakes) {
     /** Before an attribute that has the name of a built-in key. */
-    private static final String ATTRIBUTE_PREFIX = "attr.";
+    static final String ATTRIBUTE_PREFIX = "attr.";
 
     private static final Values CONNECTION = new Values("status", List.of("online", "offline"));
     private static final Values STATE = new Values("state", AgentState.texts());
@@ -96,7 +100,7 @@ record ComparisonResolver(
             List<String> keys = vocabulary.sampledAttributeKeys();
             // Without agents no attribute is known, and the empty result is true.
             if (!keys.isEmpty()) {
-                throw unknownKey(key, keys);
+                mistakes.accept(unknownKey(key, keys));
             }
         }
         if (!term.isEquality()) {
@@ -105,7 +109,7 @@ record ComparisonResolver(
         return new AgentCondition.Attribute(key, term.value());
     }
 
-    private static MyriarchException unknownKey(String key, List<String> attributes) {
+    private static String unknownKey(String key, List<String> attributes) {
         String name = key.toLowerCase(Locale.ROOT);
         List<String> all = Stream.concat(SearchKey.texts().stream(), attributes.stream()).toList();
         List<String> similar =
@@ -117,13 +121,12 @@ record ComparisonResolver(
                         .distinct()
                         .limit(3)
                         .toList();
-        return error(
-                "unknown search key "
-                        + key
-                        + (similar.isEmpty()
-                                ? "; use an attribute that agents report, or one of "
-                                        + String.join(", ", SearchKey.texts())
-                                : "; did you mean " + String.join(" or ", similar) + "?"));
+        return "unknown search key "
+                + key
+                + (similar.isEmpty()
+                        ? "; use an attribute that agents report, or one of "
+                                + String.join(", ", SearchKey.texts())
+                        : "; did you mean " + String.join(" or ", similar) + "?");
     }
 
     private static MyriarchException notOrdered(Comparison term) {
@@ -181,7 +184,7 @@ record ComparisonResolver(
     private Values blueprint(SearchPattern value) {
         Map<String, List<String>> fleets = blueprints.get();
         if (fleets.keySet().stream().noneMatch(value::matches)) {
-            throw error(
+            mistakes.accept(
                     "no blueprint matches "
                             + value.text()
                             + Nearest.hint(value.text(), fleets.keySet()));
@@ -196,7 +199,7 @@ record ComparisonResolver(
     }
 
     /** The health of an offline agent is unknown too. */
-    private static Values health(Comparison term) {
+    private Values health(Comparison term) {
         Values states = oneOf(term, HEALTH);
         return states.accepted().equals(List.of(HealthState.UNKNOWN.text()))
                 ? new Values(
@@ -206,7 +209,7 @@ record ComparisonResolver(
     }
 
     /** The matching values of the first dimension that has any. */
-    private static Values oneOf(Comparison term, Values... dimensions) {
+    private Values oneOf(Comparison term, Values... dimensions) {
         String text = term.value().text().toLowerCase(Locale.ROOT).replaceAll("[ -]", "_");
         SearchPattern value = new SearchPattern(text, term.value().isGlob());
         for (Values dimension : dimensions) {
@@ -218,12 +221,14 @@ record ComparisonResolver(
         List<String> all =
                 Stream.of(dimensions).flatMap(each -> each.accepted().stream()).distinct().toList();
         String hint = Nearest.hint(text, all);
-        throw error(
+        mistakes.accept(
                 "unknown %s %s%s"
                         .formatted(
                                 term.key(),
                                 term.value().text(),
                                 hint.isEmpty() ? "; use one of " + String.join(", ", all) : hint));
+        // As a state, an unknown status is an alternative to the other states in the search.
+        return new Values((dimensions.length > 1 ? STATE : dimensions[0]).dimension(), List.of());
     }
 
     /**
@@ -233,9 +238,10 @@ record ComparisonResolver(
     private AgentCondition component(Comparison term, Collection<ComponentKind> kinds) {
         String type = term.value().text().toLowerCase(Locale.ROOT);
         if (!type.matches("[\\w*?]+")) {
-            throw error(
+            mistakes.accept(
                     "%s takes a component type without an instance name, as in receiver=nginx or exporter=otlp_http"
                             .formatted(term.key()));
+            return new AgentCondition.Any(List.of());
         }
         AgentCondition condition =
                 new AgentCondition.Component(
@@ -248,7 +254,7 @@ record ComparisonResolver(
         Optional<String> meant = term.value().isGlob() ? Optional.empty() : misspelt(type, kinds);
         // An agent may still run a component that Git no longer declares.
         if (meant.isPresent() && !vocabulary.anyMatches(condition)) {
-            throw error(
+            mistakes.accept(
                     "no agent has the %s %s; did you mean %s?"
                             .formatted(term.key(), type, meant.get()));
         }

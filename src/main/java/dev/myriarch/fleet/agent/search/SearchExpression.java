@@ -19,6 +19,10 @@ sealed interface SearchExpression {
 
     record Not(SearchExpression part) implements SearchExpression {}
 
+    /** Terms whose key is both built in and an attribute; only {@link AmbiguousKeys} creates it. */
+    record Either(SearchExpression builtIn, SearchExpression attribute)
+            implements SearchExpression {}
+
     record Word(SearchPattern pattern) implements SearchExpression {}
 
     /**

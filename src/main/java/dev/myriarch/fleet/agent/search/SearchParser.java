@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,24 +37,32 @@ final class SearchParser {
                     "(?<key>\\w[\\w./-]*+)(?<operator>\\s*+(?:[<>]=?|!=|!~|=~)\\s*+|\\s++==?\\s*+|==?|:)");
 
     private final String text;
+    private final Consumer<String> mistakes;
     private int at;
     private int terms;
     private int depth;
     private int openGroups;
 
-    private SearchParser(String text) {
+    private SearchParser(String text, Consumer<String> mistakes) {
         this.text = text;
+        this.mistakes = mistakes;
     }
 
     /**
+     * @param mistakes receives advice on a term that is readable but probably not meant
      * @throws MyriarchException with what is wrong and how to correct it
      */
-    static SearchExpression parse(String text) {
-        return new SearchParser(text).search();
+    static SearchExpression parse(String text, Consumer<String> mistakes) {
+        return new SearchParser(text, mistakes).search();
     }
 
     static MyriarchException error(String message) {
         return new MyriarchException(ErrorCode.BAD_REQUEST, message);
+    }
+
+    /** Treats a mistake as an error. */
+    static void reject(String mistake) {
+        throw error(mistake);
     }
 
     private SearchExpression search() {
@@ -161,7 +170,7 @@ final class SearchParser {
         String hint = Nearest.hint(key.toLowerCase(Locale.ROOT), SearchKey.texts());
         boolean isName = !endsValue(match.end()) && Character.isLetter(text.charAt(match.end()));
         if (isName && key.length() > 3 && !hint.isEmpty()) {
-            throw error("unknown search key " + key + hint);
+            mistakes.accept("unknown search key " + key + hint);
         }
         return false;
     }
@@ -175,8 +184,9 @@ final class SearchParser {
         at = match.end();
         if (endsValue(at)) {
             if (SearchKey.of(key).isPresent()) {
-                throw error(
+                mistakes.accept(
                         "%s%s has no value; add one, or remove the term".formatted(key, operator));
+                return Optional.empty();
             }
             return Optional.of(new Word(SearchPattern.literal(match.group().strip())));
         }

@@ -7,6 +7,7 @@ import dev.myriarch.fleet.agent.AgentQuery.Filter;
 import dev.myriarch.fleet.agent.AgentVocabulary;
 import dev.myriarch.fleet.agent.search.SearchExpression.And;
 import dev.myriarch.fleet.agent.search.SearchExpression.Comparison;
+import dev.myriarch.fleet.agent.search.SearchExpression.Either;
 import dev.myriarch.fleet.agent.search.SearchExpression.Not;
 import dev.myriarch.fleet.agent.search.SearchExpression.Or;
 import dev.myriarch.fleet.agent.search.SearchExpression.Word;
@@ -16,7 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Narrows a query by the text of a search. Terms side by side must all hold, except that an agent
@@ -24,22 +27,47 @@ import java.util.function.Supplier;
  */
 public final class SearchTerms {
     private final ComparisonResolver resolver;
+    private final UnaryOperator<SearchExpression> meanings;
+
+    private SearchTerms(ComparisonResolver resolver, UnaryOperator<SearchExpression> meanings) {
+        this.resolver = resolver;
+        this.meanings = meanings;
+    }
 
     /**
+     * For a list: an unknown key or value matches no agent and is a warning, and a key can have
+     * {@linkplain AmbiguousKeys two meanings}.
+     *
      * @param blueprints for each blueprint, the fleets that use or inherit it
+     * @param warnings receives at most one for each term
      */
-    public SearchTerms(AgentVocabulary vocabulary, Supplier<Map<String, List<String>>> blueprints) {
-        resolver = new ComparisonResolver(vocabulary, blueprints);
+    public static SearchTerms lenient(
+            AgentVocabulary vocabulary,
+            Supplier<Map<String, List<String>>> blueprints,
+            Consumer<String> warnings) {
+        return new SearchTerms(
+                new ComparisonResolver(vocabulary, blueprints, warnings),
+                new AmbiguousKeys(vocabulary)::withBothMeanings);
+    }
+
+    /**
+     * For selecting the agents of an action: every mistake is an error, and a key has one meaning.
+     */
+    public static SearchTerms strict(
+            AgentVocabulary vocabulary, Supplier<Map<String, List<String>>> blueprints) {
+        return new SearchTerms(
+                new ComparisonResolver(vocabulary, blueprints, SearchParser::reject),
+                UnaryOperator.identity());
     }
 
     /**
      * Plain values join the query's own lists, so that a facet ignores them as it ignores its
      * parameter.
      *
-     * @throws MyriarchException for a mistake in the text, with a suggestion
+     * @throws MyriarchException for a text that is rejected, with a suggestion
      */
     public AgentQuery narrow(AgentQuery query, String text) {
-        SearchExpression search = SearchParser.parse(text);
+        SearchExpression search = meanings.apply(SearchParser.parse(text, resolver.mistakes()));
         AgentQuery narrowed = query;
         List<Resolved> rest = new ArrayList<>();
         for (SearchExpression part : search instanceof And and ? and.parts() : List.of(search)) {
@@ -99,6 +127,11 @@ public final class SearchTerms {
                                             .map(part -> resolved(part).condition())
                                             .toList());
                     case Not(var part) -> new AgentCondition.Not(resolved(part).condition());
+                    case Either(var builtIn, var attribute) ->
+                            new AgentCondition.Any(
+                                    List.of(
+                                            withoutWarnings().resolved(builtIn).condition(),
+                                            resolved(attribute).condition()));
                     case Word(var pattern) -> new AgentCondition.Text(pattern);
                     case Comparison comparison -> resolver.resolve(comparison);
                 };
@@ -107,6 +140,11 @@ public final class SearchTerms {
                 expression instanceof Comparison term
                         ? property(term, condition)
                         : Optional.empty());
+    }
+
+    /** The value of an attribute need not be valid for the built-in key of the same name. */
+    private SearchTerms withoutWarnings() {
+        return lenient(resolver.vocabulary(), resolver.blueprints(), _ -> {});
     }
 
     /** Ranges and blueprints also resolve to lists of values, but must hold on their own. */

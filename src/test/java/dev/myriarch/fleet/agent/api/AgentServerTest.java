@@ -168,17 +168,26 @@ final class AgentServerTest {
     }
 
     @Test
-    void aSearchNarrowsListFacetsAndMapAndAMistakeIsABadRequest() throws Exception {
+    void aSearchNarrowsListFacetsAndMapAndAMistakeIsAWarning() throws Exception {
         listed(2, "chi-2", Map.of(), "a", 2);
         listed(3, "chi-3", Map.of(), "b", 3);
         listed(4, "kochi-4", Map.of(), "b", 4);
         for (String path : List.of("/agents", "/agents/facets", "/agents/heatmap")) {
             assertThat(server.get(path + "?q=chi-*+(fleet%3Da+OR+fleet%3Db)").body())
                     .contains("\"total\":2");
-            HttpResponse<String> mistake = server.get(path + "?q=compnent%3Dnginx");
-            assertThat(mistake.statusCode()).isEqualTo(400);
-            assertThat(mistake.body()).contains("did you mean component?");
+            assertThat(server.get(path + "?q=-compnent%3Dnginx").body())
+                    .contains("\"total\":" + matching("").size());
+            assertThat(server.get(path + "?q=(chi").statusCode()).isEqualTo(400);
         }
+        for (String path : List.of("/agents", "/agents/facets")) {
+            assertThat(server.get(path + "?q=compnent%3Dnginx").body())
+                    .contains(
+                            "\"warnings\":[\"unknown search key compnent; did you mean component?\"]");
+            assertThat(server.get(path + "?q=chi").body()).doesNotContain("warnings");
+        }
+        HttpResponse<String> strict = server.get("/agents?strict=true&q=-compnent%3Dnginx");
+        assertThat(strict.statusCode()).isEqualTo(400);
+        assertThat(strict.body()).contains("did you mean component?");
         stored.offline(id(3));
         assertThat(hosts("/agents?q=chi&sort=healthState"))
                 .containsExactly("chi-3", "chi-2", "kochi-4");

@@ -112,7 +112,9 @@ class AgentListingPgTest {
         }
 
         Query text(String value) {
-            query = new SearchTerms(STORE.vocabulary(query.fleets()), Map::of).narrow(query, value);
+            query =
+                    SearchTerms.strict(STORE.vocabulary(query.fleets()), Map::of)
+                            .narrow(query, value);
             return this;
         }
 

@@ -2,6 +2,7 @@ package dev.myriarch.fleet.agent.pg;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.myriarch.fleet.agent.AgentCondition;
 import dev.myriarch.fleet.agent.AgentFacets;
@@ -16,12 +17,15 @@ import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.Scopes;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,6 +117,71 @@ class AgentSearchPgTest {
     void findsWhatTheTextMeans(String text, String hosts) {
         assertThat(found(text))
                 .containsExactlyInAnyOrder(hosts == null ? new String[0] : hosts.split(" ", -1));
+        assertThat(listed(text, warning -> fail(warning))).isEqualTo(found(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    -maintenance=true           | chi-1 chi-2 KÖLN-1 kochi-1 lab | unknown search key maintenance
+                    site.id=X                   |                | unknown search key site.id
+                    labels.tier=web OR lab      | lab            | unknown search key labels.tier
+                    status=gone status=no_fleet | lab            | unknown status gone
+                    -sync=green lab             | lab            | unknown sync green
+                    blueprint=bsae              |                | did you mean base?
+                    component=ngnix             |                | did you mean nginx?
+                    exporter=otlp/gw            |                | without an instance name
+                    compnent:nginx              |                | did you mean component?
+                    lab fleet=                  | lab            | fleet= has no value
+                    """)
+    void inAListAMistakeIsAWarningAndInAnActionAnError(String text, String hosts, String warning) {
+        List<String> warnings = new ArrayList<>();
+        assertThat(listed(text, warnings::add))
+                .containsExactlyInAnyOrder(hosts == null ? new String[0] : hosts.split(" ", -1));
+        assertThat(warnings).singleElement().asString().contains(warning);
+        assertThatThrownBy(() -> found(text)).hasMessage(warnings.getFirst());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    component=api-gw                   | lab
+                    -component=API-GW                  | chi-1 chi-2 KÖLN-1 kochi-1
+                    component=api-gw component=gone    | lab
+                    component=nginx component=otlp     | chi-2
+                    receiver=nginx                     | chi-1 chi-2 lab
+                    receiver=nginx fleet=edge-us       | chi-1 chi-2
+                    host=rack-7 host=chi-1             | chi-1 lab
+                    sync=nightly OR fleet=core         | kochi-1 lab
+                    fleet=core                         | kochi-1
+                    """)
+    void inAListABuiltInKeyAlsoMatchesTheAttributeOfItsName(String text, String hosts) {
+        Map<String, String> own = Map.of("host.name", "lab", "site.name", "a.c (x)");
+        Map<String, String> more = new HashMap<>(own);
+        more.putAll(
+                Map.of(
+                        "component",
+                        "api-gw",
+                        "receiver",
+                        "nginx",
+                        "host",
+                        "rack-7",
+                        "sync",
+                        "nightly",
+                        "fleet",
+                        "core"));
+        describe(5, "nightly", more);
+        try {
+            assertThat(listed(text, warning -> fail(warning)))
+                    .containsExactlyInAnyOrder(hosts.split(" ", -1));
+            assertThat(found("receiver=nginx")).as("in an action").containsOnly("chi-1", "chi-2");
+        } finally {
+            describe(5, "nightly", own);
+        }
     }
 
     @ParameterizedTest
@@ -257,12 +326,23 @@ class AgentSearchPgTest {
     }
 
     private static AgentQuery search(AgentQuery query, String text) {
-        return new SearchTerms(STORE.vocabulary(query.fleets()), () -> BLUEPRINTS)
+        return SearchTerms.strict(STORE.vocabulary(query.fleets()), () -> BLUEPRINTS)
                 .narrow(query, text);
     }
 
+    private static Set<String> listed(String text, Consumer<String> warnings) {
+        AgentQuery all = AgentQuery.all();
+        return hosts(
+                SearchTerms.lenient(STORE.vocabulary(all.fleets()), () -> BLUEPRINTS, warnings)
+                        .narrow(all, text));
+    }
+
     private static Set<String> found(String text) {
-        return STORE.list(search(AgentQuery.all(), text)).items().stream()
+        return hosts(search(AgentQuery.all(), text));
+    }
+
+    private static Set<String> hosts(AgentQuery query) {
+        return STORE.list(query).items().stream()
                 .map(agent -> agent.description().hostName())
                 .collect(Collectors.toSet());
     }
@@ -277,6 +357,19 @@ class AgentSearchPgTest {
                         parameters -> parameters.text(hash).text(components));
     }
 
+    private static void describe(int number, String version, Map<String, String> attributes) {
+        Map<String, String> labels = number == 1 ? Map.of("team", "web") : Map.of();
+        Description description =
+                new Description(Map.of("service.version", version), attributes, labels, labels, 0);
+        AgentReports.describe(
+                STORE,
+                new AgentId(new UUID(0, number)),
+                AgentKind.COLLECTOR,
+                description,
+                "none",
+                NOW);
+    }
+
     private static void add(
             int number,
             String host,
@@ -286,15 +379,7 @@ class AgentSearchPgTest {
             String assigned,
             String running) {
         AgentId id = new AgentId(new UUID(0, number));
-        Map<String, String> labels = number == 1 ? Map.of("team", "web") : Map.of();
-        Description description =
-                new Description(
-                        Map.of("service.version", version),
-                        Map.of("host.name", host, "site.name", site),
-                        labels,
-                        labels,
-                        0);
-        AgentReports.describe(STORE, id, AgentKind.COLLECTOR, description, "none", NOW);
+        describe(number, version, Map.of("host.name", host, "site.name", site));
         AgentReports.online(STORE, id, "r1", "websocket", "10.0.0.1", NOW);
         DATABASE.database()
                 .update(

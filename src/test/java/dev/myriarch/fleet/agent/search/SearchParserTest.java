@@ -43,7 +43,7 @@ final class SearchParserTest {
                     fleet=""                          | fleet=""
                     """)
     void readsTheSyntax(String text, String tree) {
-        assertThat(print(SearchParser.parse(text))).isEqualTo(tree);
+        assertThat(print(parse(text))).isEqualTo(tree);
     }
 
     @ParameterizedTest
@@ -62,13 +62,13 @@ final class SearchParserTest {
                     ------------a  | at most 10 parentheses and negations
                     """)
     void rejectsAMistakeWithAdvice(String text, String message) {
-        assertThatThrownBy(() -> SearchParser.parse(text)).hasMessageContaining(message);
+        assertThatThrownBy(() -> parse(text)).hasMessageContaining(message);
     }
 
     @Test
     void limitsTheNumberOfTerms() {
-        assertThat(SearchParser.parse("a ".repeat(SearchParser.MAX_TERMS))).isInstanceOf(And.class);
-        assertThatThrownBy(() -> SearchParser.parse("a ".repeat(SearchParser.MAX_TERMS + 1)))
+        assertThat(parse("a ".repeat(SearchParser.MAX_TERMS))).isInstanceOf(And.class);
+        assertThatThrownBy(() -> parse("a ".repeat(SearchParser.MAX_TERMS + 1)))
                 .hasMessageContaining("at most 30 terms");
     }
 
@@ -77,9 +77,7 @@ final class SearchParserTest {
         Random random = new Random(SEED);
         for (int round = 0; round < 5_000; round++) {
             SearchExpression tree = tree(random, 3);
-            assertThat(SearchParser.parse(print(tree)))
-                    .as("seed %d: %s", SEED, print(tree))
-                    .isEqualTo(tree);
+            assertThat(parse(print(tree))).as("seed %d: %s", SEED, print(tree)).isEqualTo(tree);
         }
     }
 
@@ -97,16 +95,18 @@ final class SearchParserTest {
                             .limit(random.nextInt(12))
                             .collect(Collectors.joining());
             try {
-                SearchExpression tree = SearchParser.parse(text);
-                assertThat(SearchParser.parse("  " + text))
-                        .as("seed %d: %s", SEED, text)
-                        .isEqualTo(tree);
+                SearchExpression tree = parse(text);
+                assertThat(parse("  " + text)).as("seed %d: %s", SEED, text).isEqualTo(tree);
                 accepted++;
             } catch (MyriarchException rejected) {
                 assertThat(rejected.code()).isEqualTo(ErrorCode.BAD_REQUEST);
             }
         }
         assertThat(accepted).isBetween(10_000, 19_999);
+    }
+
+    private static SearchExpression parse(String text) {
+        return SearchParser.parse(text, SearchParser::reject);
     }
 
     private static SearchExpression tree(Random random, int depth) {
@@ -144,6 +144,7 @@ final class SearchParserTest {
             case And(var parts) -> print(parts, " ");
             case Or(var parts) -> print(parts, " OR ");
             case Not(var part) -> "-" + print(part);
+            case SearchExpression.Either _ -> throw new AssertionError("not syntax: " + tree);
             case Word(var pattern) -> print(pattern);
             case Comparison(var key, var operator, var value) -> key + operator + print(value);
         };

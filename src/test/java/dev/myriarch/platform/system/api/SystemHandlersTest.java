@@ -204,7 +204,8 @@ final class SystemHandlersTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private static ServerIdentity identity(String publicUrl) {
