@@ -6098,6 +6098,8 @@ components:
         defaultTimezone: {type: string}
         maintenanceWindows: {type: array, items: {type: object, additionalProperties: true}}
         freezes: {type: array, items: {type: object, additionalProperties: true}}
+        rollbackFailedAgents: {type: boolean, description: Present if a failed agent gets its previous configuration at once}
+        dataFlow: {type: object, additionalProperties: true, description: The limits of the data flow check; absent if all have their defaults}
     RolloutChangePage:
       type: object
       required: [items, total, limit, offset]

@@ -23,10 +23,6 @@ public record LogsReport(List<CollectorLogEntry> entries, List<RejectedItems> re
         rejected = List.copyOf(rejected);
     }
 
-    public LogsReport(List<CollectorLogEntry> entries) {
-        this(entries, List.of());
-    }
-
     /** The last error of each component after this report, for the components that logged last. */
     public Map<ComponentRef, ComponentError> updateErrors(
             AgentId agent, Map<ComponentRef, ComponentError> before) {

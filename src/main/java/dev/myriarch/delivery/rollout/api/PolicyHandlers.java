@@ -126,7 +126,9 @@ public final class PolicyHandlers {
                 fields.text("timezoneAttribute"),
                 fields.text("defaultTimezone"),
                 mappings(fields, "maintenanceWindows"),
-                mappings(fields, "freezes"));
+                mappings(fields, "freezes"),
+                fields.optionalFlag("rollbackFailedAgents"),
+                fields.optionalObject("dataFlow").map(PolicyHandlers::mapping));
     }
 
     private static List<Value.Mapping> mappings(JsonObject fields, String key) {

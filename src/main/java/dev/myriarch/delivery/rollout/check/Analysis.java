@@ -57,11 +57,11 @@ public record Analysis(
      */
     public record Progress(int judged, int pending, Optional<Instant> suspectedSince) {}
 
-    /** Before the first round, which is due at once. */
+    /** Before the first round, which is due at once and which the rollout waits for. */
     public static Analysis begin(Instant now, List<CheckFinding> findings) {
         return new Analysis(
                 new Schedule(now, now),
-                new Progress(0, 0, Optional.empty()),
+                new Progress(0, 1, Optional.empty()),
                 new StartPermit(-1, Set.of(), now),
                 findings,
                 Set.of(),
@@ -95,6 +95,19 @@ public record Analysis(
         Instant due = now.equals(schedule.nextAt) ? now.minusNanos(1000) : now;
         Instant observed = schedule.isOverdue(now) ? now : schedule.observedSince;
         return new Analysis(new Schedule(due, observed), progress, release, next, proven, unproven);
+    }
+
+    /** A round that took long is no outage, so the next one must not count as overdue. */
+    public Analysis dueNoEarlierThan(Instant now) {
+        return schedule.nextAt.isAfter(now)
+                ? this
+                : new Analysis(
+                        new Schedule(now, schedule.observedSince),
+                        progress,
+                        release,
+                        findings,
+                        proven,
+                        unproven);
     }
 
     public Analysis with(List<CheckFinding> next) {

@@ -117,8 +117,7 @@ final class AnalysisSteps {
         return !draft.context().checksDataFlow()
                 || draft.waves().stream().noneMatch(WaveDraft::hasSuccess)
                 || draft.analysis()
-                        .filter(each ->
-                                each.progress().pending() == 0 && each.progress().judged() > 0)
+                        .filter(each -> each.progress().pending() == 0)
                         .filter(each -> !each.schedule().isOverdue(draft.context().now()))
                         .isPresent();
     }
@@ -152,7 +151,7 @@ final class AnalysisSteps {
                         });
             }
         }
-        draft.setAnalysis(round.analysis());
+        draft.setAnalysis(round.analysis().dueNoEarlierThan(now));
         draft.change(new RolloutChange.SetDataFlow(round.waves(), applied));
         // The next tick applies the failure threshold and the findings.
         draft.wake(now);
@@ -324,6 +323,14 @@ final class AnalysisSteps {
                 && !ConfigGate.isHeld(rollout)) {
             resume(draft, "resumed");
         }
+    }
+
+    /** What a rollout that completes now has not proven; empty if there is nothing. */
+    static Optional<String> unproven(RolloutDraft draft) {
+        return draft.analysis()
+                .map(Analysis::unproven)
+                .filter(parts -> !parts.isEmpty())
+                .map(parts -> "unproven: " + String.join("; ", parts));
     }
 
     /** What a wave without open targets waits for. */

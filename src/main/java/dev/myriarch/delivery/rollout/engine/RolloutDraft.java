@@ -100,6 +100,23 @@ public final class RolloutDraft {
         event(type, severity, Optional.empty(), Optional.empty(), text);
     }
 
+    /**
+     * @param caveat stays with the rollout as the reason of its status
+     */
+    void complete(Optional<String> caveat) {
+        changes.add(
+                new RolloutChange.SetStatus(status, RolloutStatus.COMPLETED, caveat.orElse("")));
+        status = RolloutStatus.COMPLETED;
+        reason = "all waves finished" + caveat.map(text -> ", " + text).orElse("");
+        event(
+                "completed",
+                caveat.isPresent() ? "warning" : "info",
+                Optional.empty(),
+                Optional.empty(),
+                reason);
+        notify("rollout.completed", reason);
+    }
+
     private static boolean speaksForItself(RolloutStatus status) {
         return switch (status) {
             case PENDING, RUNNING, WAITING_APPROVAL, COMPLETED -> true;

@@ -188,8 +188,7 @@ public final class WaveSteps {
                 draft.set(index, WaveStatus.COMPLETED);
             }
         }
-        draft.set(RolloutStatus.COMPLETED, "completed", "info", "all waves finished");
-        draft.notify("rollout.completed", "all waves finished");
+        draft.complete(AnalysisSteps.unproven(draft));
         return false;
     }
 

@@ -91,7 +91,11 @@ class SenderFailuresPgTest {
                 .write(
                         List.of(
                                 new AgentReport(agent, "", at(30), cumulative(0, 30, 0, 300)),
-                                new AgentReport(agent, "", at(50), new LogsReport(List.of(error))),
+                                new AgentReport(
+                                        agent,
+                                        "",
+                                        at(50),
+                                        new LogsReport(List.of(error), List.of())),
                                 new AgentReport(agent, "", at(60), cumulative(0, 60, 0, 600))));
         return agent;
     }

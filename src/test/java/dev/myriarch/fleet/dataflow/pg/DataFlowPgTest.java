@@ -89,7 +89,8 @@ class DataFlowPgTest {
                                                         1,
                                                         true,
                                                         Optional.of(EXPORTER.component()),
-                                                        message))))));
+                                                        message)),
+                                        List.of()))));
     }
 
     @Test
