@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param asked since when the executor is asked to change it, and has not answered; whoever leads
  *     next counts it as under way. While a request has to be merged this is when to ask again
  * @param deferral why the executor has not started it, and when to ask again
- * @param isSuspect an open finding of the analysis is about it
+ * @param mark what the analysis or the policy has done with it
  */
 public record Observations(
         boolean wasHealthy,
@@ -33,7 +33,7 @@ public record Observations(
         Optional<Instant> returningSince,
         Optional<Instant> asked,
         Optional<Deferral> deferral,
-        boolean isSuspect) {
+        Mark mark) {
     public static final Observations NONE = fresh(Before.WELL, Optional.empty(), Optional.empty());
 
     /** Whose fault it is when an agent does not get along with a change. */
@@ -51,6 +51,16 @@ public record Observations(
         public boolean isFaulty() {
             return this == UNWELL || this == REJECTING;
         }
+    }
+
+    public enum Mark {
+        NONE,
+        /** An open finding of the analysis is about it. */
+        SUSPECT,
+        /**
+         * It failed, and was offered its previous configuration by {@code rollbackFailedAgents}.
+         */
+        ROLLED_BACK
     }
 
     public Observations {
@@ -72,7 +82,7 @@ public record Observations(
                 returningSince,
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                Mark.NONE);
     }
 
     /** Of a target that was not started. */
@@ -111,7 +121,7 @@ public record Observations(
                 returningSince,
                 asked,
                 deferral,
-                isSuspect);
+                mark);
     }
 
     /** At the begin of the way back. */
@@ -131,7 +141,7 @@ public record Observations(
                         returningSince,
                         asked,
                         deferral,
-                        isSuspect);
+                        mark);
     }
 
     public Observations unwell(boolean isRelapse) {
@@ -146,7 +156,7 @@ public record Observations(
                         returningSince,
                         asked,
                         deferral,
-                        isSuspect);
+                        mark);
     }
 
     /** The executor is about to be asked, perhaps again. */
@@ -183,10 +193,18 @@ public record Observations(
                 returningSince,
                 nextAsked,
                 nextDeferral,
-                isSuspect);
+                mark);
+    }
+
+    public boolean isSuspect() {
+        return mark == Mark.SUSPECT;
     }
 
     public Observations suspect(boolean next) {
+        return marked(next ? Mark.SUSPECT : Mark.NONE);
+    }
+
+    public Observations marked(Mark next) {
         return new Observations(
                 wasHealthy,
                 isUnwell,
@@ -211,8 +229,8 @@ public record Observations(
         if (isUnwell) {
             entries.put("isUnwell", Value.of(true));
         }
-        if (isSuspect) {
-            entries.put("isSuspect", Value.of(true));
+        if (mark != Mark.NONE) {
+            entries.put(isSuspect() ? "isSuspect" : "wasRolledBack", Value.of(true));
         }
         if (relapses > 0) {
             entries.put("relapses", Value.of(relapses));
@@ -245,7 +263,14 @@ public record Observations(
                 object.optionalText("returningSince").map(Instant::parse),
                 object.optionalText("asked").map(Instant::parse),
                 object.optionalObject("deferral").map(Deferral::of),
-                object.optionalFlag("isSuspect").orElse(false));
+                mark(object));
+    }
+
+    private static Mark mark(JsonObject stored) {
+        if (stored.optionalFlag("wasRolledBack").orElse(false)) {
+            return Mark.ROLLED_BACK;
+        }
+        return stored.optionalFlag("isSuspect").orElse(false) ? Mark.SUSPECT : Mark.NONE;
     }
 
     private static Before before(JsonObject stored) {

@@ -161,7 +161,8 @@ record Provers(
                             .sorted(
                                     Comparator.comparing((AnalyzedTarget each) ->
                                                     !each.presence().needsFix())
-                                            .thenComparing(each -> -parts.getOrDefault(each, 0L)))
+                                            .thenComparingLong(
+                                                    each -> -parts.getOrDefault(each, 0L)))
                             .toList();
             if (!capable.isEmpty()) {
                 return capable;

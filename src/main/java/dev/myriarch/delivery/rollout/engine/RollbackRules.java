@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -47,7 +48,7 @@ public final class RollbackRules {
      * Offers an agent that has just failed its previous configuration, if the policy says so. Its
      * target stays failed, so the failure threshold and a retry see it.
      */
-    static void ofFailed(RolloutDraft draft, TargetView view, RolloutTarget failed) {
+    static RolloutTarget ofFailed(RolloutDraft draft, TargetView view, RolloutTarget failed) {
         DecisionContext context = draft.context();
         RolloutTarget.Refs refs = failed.refs();
         boolean applies =
@@ -56,21 +57,29 @@ public final class RollbackRules {
                         && draft.status() != RolloutStatus.ROLLING_BACK
                         && !refs.from().isEmpty()
                         && !refs.from().equals(refs.to());
-        view.agent()
-                .filter(agent ->
-                        applies
-                                && agent.fleet()
-                                        .equals(Optional.of(context.rollout().change().fleet())))
-                .filter(agent -> TargetRefMatcher.is(agent.wanted().desired(), refs.to()))
-                .ifPresent(agent -> {
-                    draft.offer(agent, refs.from());
-                    draft.event(
-                            "target_rolled_back",
-                            "info",
-                            Optional.of(failed.wave()),
-                            Optional.of(failed.agent()),
-                            failed.hostName() + ": offered its previous configuration");
-                });
+        Optional<AgentView> due =
+                view.agent()
+                        .filter(agent ->
+                                applies
+                                        && agent.fleet()
+                                                .equals(
+                                                        Optional.of(
+                                                                context.rollout()
+                                                                        .change()
+                                                                        .fleet())))
+                        .filter(agent -> TargetRefMatcher.is(agent.wanted().desired(), refs.to()));
+        if (due.isEmpty()) {
+            return failed;
+        }
+        draft.offer(due.get(), refs.from());
+        draft.event(
+                "target_rolled_back",
+                "info",
+                Optional.of(failed.wave()),
+                Optional.of(failed.agent()),
+                failed.hostName() + ": offered its previous configuration");
+        return failed.with(
+                failed.state(), failed.observations().marked(Observations.Mark.ROLLED_BACK));
     }
 
     static Verdict judge(DecisionContext context, RolloutTarget target, AgentView agent) {

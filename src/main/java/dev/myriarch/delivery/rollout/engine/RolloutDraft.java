@@ -195,7 +195,6 @@ public final class RolloutDraft {
         RolloutTarget after = ProgressRules.follow(context, changed, view.agent());
         State state = after.state();
         waves.get(before.wave()).move(before, after);
-        changes.add(new RolloutChange.UpdateTarget(after));
         statuses.put(after.agent(), state.status());
         if (context.checksDataFlow() && AnalysisSteps.needsBaseline(context, view, after)) {
             needBaseline.add(after.agent());
@@ -208,8 +207,9 @@ public final class RolloutDraft {
                     Optional.of(before.wave()),
                     Optional.of(before.agent()),
                     before.hostName() + ": " + state.message());
-            RollbackRules.ofFailed(this, view, after);
+            after = RollbackRules.ofFailed(this, view, after);
         }
+        changes.add(new RolloutChange.UpdateTarget(after));
         if (after.wasUnhealthyBefore() && !before.wasUnhealthyBefore()) {
             event(
                     "target_skipped",

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.plan;
 
+import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -75,7 +76,8 @@ enum RolloutNeed {
      * that.
      */
     private static boolean wasRolledBack(AgentView agent, LatestTarget latest) {
-        return TargetRefMatcher.is(agent.wanted().desired(), latest.target().refs().from());
+        return latest.target().observations().mark() == Observations.Mark.ROLLED_BACK
+                && TargetRefMatcher.is(agent.wanted().desired(), latest.target().refs().from());
     }
 
     /** On purpose, by an operator or the failure policy. */

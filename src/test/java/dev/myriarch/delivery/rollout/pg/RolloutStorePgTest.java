@@ -298,7 +298,7 @@ class RolloutStorePgTest {
                         Optional.of(NOW),
                         Optional.of(
                                 new Deferral(Waiting.Code.MERGE, "why", NOW, NOW.plusSeconds(30))),
-                        true);
+                        Observations.Mark.SUSPECT);
 
         assertThat(write(new RolloutChange.UpdateTarget(read.with(read.state(), seen)))).isTrue();
 

@@ -528,7 +528,7 @@ enum PlantedMistake implements Mind {
                 real.returningSince(),
                 real.asked(),
                 real.deferral(),
-                real.isSuspect());
+                real.mark());
     }
 
     private static TargetCounts plus(TargetCounts real, TargetStatus status, int targets) {
