@@ -81,7 +81,12 @@ final class AgentSelection {
     }
 
     private static List<Value> select(RestClient server, String search) {
-        ResourceClient.Found found = listStrictly(server, search);
+        // In a lenient search, a negated term with a misspelt key would select every agent.
+        ResourceClient.Found found =
+                new ResourceClient(server, ResourceTable.AGENTS)
+                        .list(
+                                List.of(new Parameter("q", search), ResourceClient.STRICT),
+                                MAX_AGENTS);
         if (found.items().isEmpty()) {
             throw CommandException.negative("no agent matches the search; nothing was done");
         }
@@ -91,21 +96,6 @@ final class AgentSelection {
                             .formatted(found.total(), MAX_AGENTS));
         }
         return found.items();
-    }
-
-    /** In a lenient search, a negated term with a misspelt key would select every agent. */
-    private static ResourceClient.Found listStrictly(RestClient server, String search) {
-        ResourceClient client = new ResourceClient(server, ResourceTable.AGENTS);
-        Parameter text = new Parameter("q", search);
-        try {
-            return client.list(List.of(text, new Parameter("strict", "true")), MAX_AGENTS);
-        } catch (RemoteException e) {
-            if (!String.valueOf(e.getMessage()).contains("unknown query parameter")) {
-                throw e;
-            }
-            // The server of an earlier release has only one kind of search.
-            return client.list(List.of(text), MAX_AGENTS);
-        }
     }
 
     private static String hosts(List<Value> agents) {

@@ -18,7 +18,8 @@ final class ListFilters {
 
     /**
      * For agents, a filter that is no parameter of the API, or has a value that the parameter
-     * lacks, is a search term. Several filters of one name are alternatives, as in the API.
+     * lacks, is a search term. Several filters of one name are alternatives, as in the API. A
+     * filter with an unknown name is an error, so a search with such a term is strict.
      */
     static List<Parameter> parameters(
             ResourceTable kind, List<String> filters, Optional<String> search) {
@@ -39,6 +40,10 @@ final class ListFilters {
             } else {
                 terms.add(
                         values.stream().map(ListFilters::term).collect(Collectors.joining(" OR ")));
+                if (!byName.containsKey(ResourceClient.STRICT.name())
+                        && !parameters.contains(ResourceClient.STRICT)) {
+                    parameters.add(ResourceClient.STRICT);
+                }
             }
         });
         if (!terms.isEmpty()) {

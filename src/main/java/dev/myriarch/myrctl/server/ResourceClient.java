@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
@@ -13,6 +14,9 @@ import java.util.Map;
 
 /** Reads the items of a kind from a server: a list across pages, or one by its name. */
 record ResourceClient(RestClient server, ResourceTable kind) {
+    /** Makes an unknown key in a search of agents an error instead of a warning. */
+    static final Parameter STRICT = new Parameter("strict", "true");
+
     private static final int MAX_PAGE_SIZE = 500;
 
     /**
@@ -28,6 +32,19 @@ record ResourceClient(RestClient server, ResourceTable kind) {
     record Item(Value detail, Value summary) {}
 
     Found list(List<Parameter> filters, int limit) {
+        try {
+            return pages(filters, limit);
+        } catch (RemoteException e) {
+            if (!filters.contains(STRICT)
+                    || !String.valueOf(e.getMessage()).contains("unknown query parameter")) {
+                throw e;
+            }
+            // The server of an earlier release has only one kind of search.
+            return pages(filters.stream().filter(each -> !each.equals(STRICT)).toList(), limit);
+        }
+    }
+
+    private Found pages(List<Parameter> filters, int limit) {
         if (!accepts("offset")) {
             List<Value> items =
                     ResponseFields.list(server.get(kind.operation(), Map.of(), filters), "items");
