@@ -33,7 +33,8 @@ final class QueryTest {
     @Test
     void aWrongParameterIsABadRequestThatNamesIt() {
         refused(Map.of("colour", List.of("red")))
-                .hasMessageStartingWith("unknown query parameter colour; known here: q, status,");
+                .hasMessageStartingWith("unknown query parameter colour; known here: q, ")
+                .hasMessageContaining(", status, ");
         refused(Map.of("offset", List.of("-1")))
                 .hasMessage("query parameter offset must be an integer between 0 and 100000");
         refused(Map.of("offset", List.of("one")))
