@@ -25,6 +25,11 @@ record AcceptedBreaks(List<String> breaks) {
         return read(release.directory().resolve("converted-data.txt"));
     }
 
+    /** Defaults of the charts that a later release changed. */
+    static AcceptedBreaks ofCharts(Release release) {
+        return read(release.directory().resolve("changed-chart-values.txt"));
+    }
+
     private static AcceptedBreaks read(Path file) {
         return parse(Files.exists(file) ? Release.read(file) : "");
     }

@@ -1,0 +1,55 @@
+package dev.myriarch.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The charts have every value of every release, with the same default. */
+class ReleasedChartValuesTest {
+    private static final List<String> CHARTS = List.of("myriarch", "myriarch-collector");
+
+    /** The charts came with the rollouts. */
+    static List<Release> withCharts() {
+        return Release.all().stream().filter(Release::hasRollouts).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("withCharts")
+    void keepsEveryValueAndItsDefault(Release release) throws Exception {
+        List<String> breaks = new ArrayList<>();
+        for (String chart : CHARTS) {
+            Path released = release.directory().resolve("charts").resolve(chart + ".yaml");
+            Path current = Path.of("deploy/charts", chart, "values.yaml");
+            breaks.addAll(
+                    differences(
+                            "chart " + chart + " ",
+                            SchemaDocument.parse(Files.readString(released)).root(),
+                            SchemaDocument.parse(Files.readString(current)).root()));
+        }
+        assertThat(AcceptedBreaks.ofCharts(release).problems(breaks)).isEmpty();
+    }
+
+    private static List<String> differences(String prefix, Map<?, ?> released, Map<?, ?> current) {
+        List<String> breaks = new ArrayList<>();
+        released.forEach((key, was) -> {
+            Object is = current.get(key);
+            if (!current.containsKey(key)) {
+                breaks.add(prefix + key + ": is gone");
+            } else if (was instanceof Map<?, ?> before
+                    && !before.isEmpty()
+                    && is instanceof Map<?, ?> after) {
+                breaks.addAll(differences(prefix + key + ".", before, after));
+            } else if (!Objects.equals(was, is)) {
+                breaks.add("%s%s: default is %s, was %s".formatted(prefix, key, is, was));
+            }
+        });
+        return breaks;
+    }
+}
