@@ -136,6 +136,9 @@ public final class Notices {
         if (rollout.isRestart()) {
             return " The rollout only restarted the collectors. Check the files and secrets that they read at startup.";
         }
+        if (RolloutPurpose.of(rollout) == RolloutPurpose.REVERT) {
+            return " The rollout was a revert. Check the backend, or commit a fix.";
+        }
         if (!isConfig(rollout)) {
             return " To undo the upgrade, set %s in Git, or run: myrctl fleet set-version %s %s --reason regression"
                     .formatted(

@@ -319,7 +319,8 @@ final class Round {
     }
 
     private List<CheckFinding> senders() {
-        return changed.stream()
+        return targets.stream()
+                .filter(each -> each.state().startedAt().isPresent() || each.runsChange())
                 .min(Comparator.comparing(AnalyzedTarget::startedAt))
                 .map(first ->
                         Findings.ofSenders(

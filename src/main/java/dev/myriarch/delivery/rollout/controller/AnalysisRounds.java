@@ -47,7 +47,10 @@ public final class AnalysisRounds {
     private final Function<Rollout, AnalysisSource> sources;
     private final Supplier<Instant> discardedAt;
     private final InstantSource clock;
-    private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
+    private final Semaphore livePermits = new Semaphore(MAX_CONCURRENT, true);
+
+    /** Completed rollouts queue apart, so that they delay no wave and no revert. */
+    private final Semaphore watchPermit = new Semaphore(1, true);
 
     /** A running round has taken its rollout's entry out. */
     private final Map<RolloutId, Idle> idle = new ConcurrentHashMap<>();
@@ -70,13 +73,20 @@ public final class AnalysisRounds {
 
     /** Empty if the round has been answered already. */
     public Optional<EngineEvent.Analyzed> run(Effect.AskCheck round) throws InterruptedException {
+        Instant askedAt = clock.instant();
+        Semaphore permits =
+                rollouts.find(round.rollout())
+                                .map(AnalysisRounds::mode)
+                                .equals(Optional.of(RoundInput.Mode.WATCH))
+                        ? watchPermit
+                        : livePermits;
         permits.acquire();
         try {
             return rollouts.find(round.rollout())
                     .flatMap(rollout ->
                             rollout.analysis()
                                     .filter(each -> each.schedule().nextAt().equals(round.due()))
-                                    .map(analysis -> run(rollout, analysis)));
+                                    .map(analysis -> run(rollout, analysis, askedAt)));
         } finally {
             permits.release();
         }
@@ -101,7 +111,7 @@ public final class AnalysisRounds {
         return due;
     }
 
-    private EngineEvent.Analyzed run(Rollout rollout, Analysis previous) {
+    private EngineEvent.Analyzed run(Rollout rollout, Analysis previous, Instant askedAt) {
         PolicySnapshot policy = PolicyJson.read(rollout.policy());
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         Idle known = idle.remove(rollout.id());
@@ -119,13 +129,24 @@ public final class AnalysisRounds {
         // a gap.
         Instant missedUntil =
                 known == null && settings.mode() == RoundInput.Mode.WATCH ? now : discardedAt.get();
-        RoundResult result =
-                analyzer.run(
-                        new RoundInput(
-                                settings, previous, lastBegunWave(rollout), missedUntil, now));
-        idle.put(rollout.id(), new Idle(analyzer, now));
-        return new EngineEvent.Analyzed(
-                previous.schedule().nextAt(), result.analysis(), result.waves(), result.targets());
+        // The server has received reports while the round waited for its permit: that is no outage.
+        Analysis onTime =
+                settings.mode() == RoundInput.Mode.WATCH || previous.schedule().isOverdue(askedAt)
+                        ? previous
+                        : previous.dueNoEarlierThan(now);
+        try {
+            RoundResult result =
+                    analyzer.run(
+                            new RoundInput(
+                                    settings, onTime, lastBegunWave(rollout), missedUntil, now));
+            return new EngineEvent.Analyzed(
+                    previous.schedule().nextAt(),
+                    result.analysis(),
+                    result.waves(),
+                    result.targets());
+        } finally {
+            idle.put(rollout.id(), new Idle(analyzer, now));
+        }
     }
 
     private static RoundInput.Mode mode(Rollout rollout) {

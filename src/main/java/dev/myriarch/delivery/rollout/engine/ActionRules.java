@@ -69,7 +69,11 @@ public final class ActionRules {
     public static Optional<String> refusal(RolloutView view, OperatorAction action) {
         RolloutStatus status = view.rollout().state().status();
         return switch (action) {
-            case PAUSE -> pause(status);
+            case PAUSE ->
+                    status == RolloutStatus.PAUSED
+                                    && AnalysisSteps.isPausedForFindings(view.rollout())
+                            ? Optional.empty()
+                            : pause(status);
             case RESUME -> resume(view, status);
             case ABORT -> status.isLive() ? Optional.empty() : Optional.of(over(status));
             case APPROVE -> approve(status);

@@ -266,6 +266,18 @@ final class AnalysisSteps {
         }
     }
 
+    /** Whether the pause ends by itself with the last finding. */
+    static boolean isPausedForFindings(Rollout rollout) {
+        return !rollout.annotations().at(PAUSED_FOR).textsOrEmpty().isEmpty();
+    }
+
+    /** An operator has paused, so only an operator resumes. */
+    static void keepPause(RolloutDraft draft) {
+        if (isPausedForFindings(draft.context().rollout())) {
+            draft.annotate(PAUSED_FOR, Value.emptySequence());
+        }
+    }
+
     private static void resume(RolloutDraft draft, String text) {
         draft.annotate(PAUSED_FOR, Value.emptySequence());
         draft.set(RolloutStatus.RUNNING, "resumed", "info", text);
@@ -291,7 +303,7 @@ final class AnalysisSteps {
                 .toList();
     }
 
-    /** A rollout that is also paused for failures stays paused: those need their own decision. */
+    /** A rollout that is also paused for failures, or by an operator, stays paused. */
     static void accept(RolloutDraft draft, EngineEvent.Requested request) {
         Rollout rollout = draft.context().rollout();
         Instant now = draft.context().now();
@@ -319,6 +331,7 @@ final class AnalysisSteps {
                 Optional.empty(),
                 request.reason().isBlank() ? text : text + "; " + request.reason());
         if (pausing(draft).isEmpty()
+                && (isPausedForFindings(rollout) || subjects.contains(Analysis.WHOLE_VOLUME))
                 && draft.waves().stream().noneMatch(wave -> wave.status() == WaveStatus.FAILED)
                 && !ConfigGate.isHeld(rollout)) {
             resume(draft, "resumed");
@@ -334,9 +347,11 @@ final class AnalysisSteps {
     }
 
     /** What a wave without open targets waits for. */
-    static Optional<Waiting> waiting(Rollout rollout) {
+    static Optional<Waiting> waiting(DecisionContext context) {
+        Rollout rollout = context.rollout();
+        Optional<String> stalled = stalled(context);
         return rollout.analysis()
-                .filter(each -> each.progress().pending() > 0)
+                .filter(each -> each.progress().pending() > 0 || stalled.isPresent())
                 .map(each ->
                         new Waiting(
                                 Waiting.Code.CHECK,
@@ -346,6 +361,15 @@ final class AnalysisSteps {
                                         .suspectedSince()
                                         .orElse(rollout.state().updatedAt()),
                                 Optional.empty(),
-                                "their next reports decide"));
+                                stalled.orElse("their next reports decide")));
+    }
+
+    /** What has to happen if several requests for a round have brought no result. */
+    static Optional<String> stalled(DecisionContext context) {
+        return context.rollout()
+                .analysis()
+                .map(each -> each.schedule().nextAt())
+                .filter(due -> context.now().isAfter(due.plus(RETRY.multipliedBy(3))))
+                .map(_ -> "the server finishes an overdue data flow check; its log has any error");
     }
 }

@@ -49,8 +49,10 @@ public final class OperatorSteps {
             draft.annotate(ConfigGate.ANNOTATION, decision(request, now));
         }
         switch (request.action()) {
-            case PAUSE ->
-                    draft.set(RolloutStatus.PAUSED, "paused", "info", text("paused", request));
+            case PAUSE -> {
+                AnalysisSteps.keepPause(draft);
+                draft.set(RolloutStatus.PAUSED, "paused", "info", text("paused", request));
+            }
             case RESUME -> resume(draft, request);
             case ABORT -> abort(draft, view, request);
             case APPROVE -> approve(draft, request);

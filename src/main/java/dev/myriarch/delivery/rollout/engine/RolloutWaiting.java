@@ -90,7 +90,7 @@ public record RolloutWaiting(
                     holds.isMoving(index)
                             ? Optional.empty()
                             : first(index, holds, targets)
-                                    .or(() -> AnalysisSteps.waiting(context.rollout()))
+                                    .or(() -> AnalysisSteps.waiting(context))
                                     .or(() -> CheckTexts.waiting(context, index));
             case COMPLETED, FAILED, SKIPPED -> Optional.empty();
         };

@@ -130,7 +130,11 @@ final class WaitingTexts {
             case UPDATER_OFFLINE, NO_UPDATER -> "the updater connects, or the target fails";
             case WAVE -> "every agent in those waves finishes";
             case CHECK ->
-                    isStarted ? "its next reports decide" : "that host passes the data flow check";
+                    AnalysisSteps.stalled(context)
+                            .orElse(
+                                    isStarted
+                                            ? "its next reports decide"
+                                            : "that host passes the data flow check");
             case OPERATOR -> "an operator resumes, retries, rolls back or aborts";
             case OUTDATED -> "a new rollout replaces this one";
             case LEADER -> "a replica becomes leader, usually within seconds";

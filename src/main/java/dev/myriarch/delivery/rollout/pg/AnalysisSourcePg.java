@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
@@ -61,6 +62,7 @@ public record AnalysisSourcePg(
 
     /**
      * An agent that is no target and came after the rollout began may have started with the change.
+     * So may one that runs the version already, or keeps the change of an unfinished rollout.
      */
     private static final String UNCHANGED =
             """
@@ -69,7 +71,13 @@ public record AnalysisSourcePg(
               (SELECT t.started_at IS NULL AND t.attempt = 0
                   AND t.observations ->> 'before' IS DISTINCT FROM 'harmed'
                 FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id),
-              a.created_at <= r.created_at)
+              a.created_at <= r.created_at AND CASE WHEN r.kind = 'version'
+                THEN a.version IS DISTINCT FROM a.target_version
+                ELSE (SELECT e.status IN ('superseded', 'aborted') AND o.from_ref <> o.to_ref
+                    AND o.to_ref = a.desired_config_hash
+                  FROM rollout_targets o JOIN rollouts e ON e.id = o.rollout_id
+                  WHERE o.agent_id = a.id AND e.kind = r.kind AND o.started_at IS NOT NULL
+                  ORDER BY o.created_at DESC LIMIT 1) IS NOT TRUE END)
             LIMIT
             """
                     + MAX_PEERS;
@@ -188,7 +196,13 @@ public record AnalysisSourcePg(
 
     @Override
     public List<SenderFailure> senders(List<AgentId> changed, Instant since) {
-        return senderFailures.find(rollout.change().fleet(), changed, since);
+        // A revert follows an outage, in which senders begin to drop as their queues fill up.
+        boolean isReverting =
+                RolloutPurpose.of(rollout) == RolloutPurpose.REVERT
+                        && rollout.state().status().isLive();
+        return isReverting
+                ? List.of()
+                : senderFailures.find(rollout.change().fleet(), changed, since);
     }
 
     private static AgentId agent(Row row) {

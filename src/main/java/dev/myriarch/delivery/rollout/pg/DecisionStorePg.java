@@ -152,11 +152,23 @@ public final class DecisionStorePg implements DecisionStore {
                         CLAIM,
                         parameters ->
                                 parameters
-                                        .instant(now)
+                                        .instant(isProgress(of) ? now : of.readAt())
                                         .uuid(of.rollout().uuid())
                                         .instant(of.readAt()));
         return claimed == 1
                 && new RolloutWriter(transaction, of.rollout(), now).writeAll(of.changes());
+    }
+
+    /**
+     * Alerts and waits read {@code updated_at} as the time of the last progress. A round of the
+     * analysis that changes no target, or a new time to wake up, moves it by a microsecond only.
+     */
+    private static boolean isProgress(Change.OfRollout of) {
+        return !of.changes().stream()
+                .allMatch(each ->
+                        each instanceof RolloutChange.SetAnalysis
+                                || each instanceof RolloutChange.SetDataFlow
+                                || each instanceof RolloutChange.SetProgress);
     }
 
     /** Checks that were decided; of those that an operator went past, the action speaks. */

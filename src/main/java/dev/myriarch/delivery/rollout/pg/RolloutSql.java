@@ -103,9 +103,8 @@ final class RolloutSql {
                     + " WHERE id = ? AND status = ?";
 
     static final String SET_PROGRESS =
-            "UPDATE rollouts SET current_wave = ?, wake_at = ?, annotations = ?, "
-                    + UPDATED
-                    + " WHERE id = ? AND status = ?";
+            "UPDATE rollouts SET current_wave = ?, wake_at = ?, annotations = ?,"
+                    + " updated_at = updated_at + interval '1 microsecond' WHERE id = ? AND status = ?";
 
     static final String SET_WAVE_STATUS =
             """

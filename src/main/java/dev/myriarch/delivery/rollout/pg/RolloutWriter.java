@@ -233,7 +233,6 @@ final class RolloutWriter {
                                 .integer(set.currentWave())
                                 .instant(set.wakeAt().orElse(null))
                                 .json(StoredText.json(set.annotations()))
-                                .instant(now)
                                 .uuid(id.uuid())
                                 .text(set.expected().text()));
     }

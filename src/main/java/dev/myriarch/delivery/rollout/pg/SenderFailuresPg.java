@@ -49,7 +49,7 @@ public final class SenderFailuresPg implements SenderFailures {
             FROM agent_dropping d JOIN agents a ON a.id = d.agent_id
             WHERE d.component_kind = 'exporter' AND d.since >= ? AND a.online AND a.fleet_name <> ?
               AND NOT EXISTS (
-                SELECT FROM rollout_targets t WHERE t.agent_id = a.id AND t.started_at IS NOT NULL
+                SELECT FROM rollout_targets t WHERE t.agent_id = a.id AND t.started_at <= d.since
                   AND (t.finished_at >= ? OR t.status IN ('in_progress', 'verifying')))
             ORDER BY a.fleet_name = ANY (?) DESC, d.since, a.id LIMIT ?
             """

@@ -104,7 +104,8 @@ final class TargetSql {
             WHERE t.rollout_id = ? AND t.started_at IS NOT NULL AND t.from_ref <> t.to_ref AND CASE WHEN ?
               THEN t.to_ref IN (a.desired_config_hash, a.remote_config_hash)
                 AND NOT (a.failed_config_hash IS NOT DISTINCT FROM t.to_ref AND a.healthy IS TRUE)
-              ELSE t.status = 'succeeded' OR t.to_ref LIKE '%' || a.version AND t.from_ref NOT LIKE '%' || a.version END
+              ELSE t.status = 'succeeded' OR right(t.to_ref, length(a.version)) = a.version
+                AND right(t.from_ref, length(a.version)) <> a.version END
             ORDER BY t.status <> 'failed', t.wave, t.host_name LIMIT 10
             """;
 

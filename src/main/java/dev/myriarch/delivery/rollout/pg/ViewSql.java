@@ -19,7 +19,7 @@ final class ViewSql {
     /**
      * Until when the fleet's rollout of the given kind is changing the agent; null when it is not.
      * Only what ends by itself counts: not a failed rollout, whose targets nobody watches, an open
-     * merge request, or an update by hand.
+     * merge request, an update by hand, or a finding that waits for an operator.
      *
      * <p>A call of the executor goes on when its rollout is paused or its window closes. But if the
      * leader dies meanwhile, nobody asks again. So that call counts for an hour after the last
@@ -29,6 +29,7 @@ final class ViewSql {
             """
             , CASE WHEN t.status IN ('pending', 'waiting_window') THEN (
               SELECT (SELECT CASE
+                  WHEN r.status = 'paused' AND o.observations ->> 'isSuspect' = 'true' THEN NULL
                   WHEN o.status IN ('in_progress', 'verifying') THEN 'infinity'
                   WHEN o.reason = 'merge' OR o.observations ->> 'asked' IS NULL THEN NULL
                   WHEN o.status = 'pending' AND r.status = 'running' THEN 'infinity'

@@ -117,6 +117,25 @@ final class TwoRolloutsPgTest {
     }
 
     @Test
+    void anAgentThatWaitsForADecisionAboutAFindingDoesNotHoldTheOtherRollout() {
+        answer(updateTwoFirst(2, "webhook"), new Answer.Started(""));
+        report("version = '0.163.0'");
+        runner.tick();
+        pauseVersion();
+        assertThat(givingWay(config().id())).hasSize(2);
+
+        fleet.database()
+                .update(
+                        """
+                        UPDATE rollout_targets SET observations = observations || '{"isSuspect": true}'
+                        WHERE status = 'verifying'
+                        """,
+                        Jdbc.Binder.NONE);
+
+        assertThat(givingWay(config().id())).isEmpty();
+    }
+
+    @Test
     void aConfigurationWaitsForACallThatGoesOnWhileItsWindowIsClosed() {
         assertThat(updateTwoFirst(3, "webhook")).hasSize(2);
         fleet.database()

@@ -168,6 +168,12 @@ class SenderFailuresPgTest {
     }
 
     @Test
+    void findsASenderThatWasChangedAfterItBeganToDrop() {
+        changed(dropping("web", "changed later", "gw-1:5317", ""), "{}", 600);
+        assertThat(find("web", 40)).map(SenderFailure::host).containsExactly("changed later");
+    }
+
+    @Test
     void leavesOutSendersThatAreOfflineOrWereChangedThemselves() {
         changed(dropping("web", "changed", "gw-1:5317", ""), "{}", 50);
         changed(dropping("web", "changed earlier", "gw-1:5317", ""), "{}", 30);

@@ -1,0 +1,123 @@
+package dev.myriarch.delivery.rollout.flow;
+
+import static dev.myriarch.delivery.rollout.RolloutStatus.COMPLETED;
+import static dev.myriarch.delivery.rollout.RolloutStatus.PAUSED;
+import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.HEALTHY;
+import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
+import dev.myriarch.lib.db.Jdbc;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** How the analysis works together with operators, later commits and the server's own delays. */
+final class AnalysisControlPgTest {
+    private static final String WAVES =
+            "waves: [{name: canary, count: 1}, {name: all, percent: 100}]\n";
+
+    @Test
+    void roundsThatChangeNoTargetAreNoProgress() {
+        try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
+            Instant pausedAt = fleet.rollOut("filter", Rates.sending(10)).state().updatedAt();
+
+            fleet.runFor(Duration.ofMinutes(2));
+
+            assertThat(fleet.rollout().state().updatedAt())
+                    .isBetween(pausedAt, pausedAt.plusSeconds(1));
+        }
+    }
+
+    @Test
+    void anOperatorsPauseOutlastsTheFinding() {
+        try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
+            fleet.rollOut("filter", Rates.sending(10));
+
+            fleet.act(OperatorAction.PAUSE);
+            fleet.act(OperatorAction.ACCEPT_FINDING);
+            fleet.runFor(Duration.ofSeconds(30));
+
+            assertThat(fleet.rollout().state().status()).isEqualTo(PAUSED);
+            fleet.act(OperatorAction.RESUME);
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);
+        }
+    }
+
+    @Test
+    void anAgentThatKeepsASupersededChangeIsNoControl() {
+        try (ReportingFleet fleet = new ReportingFleet(3, WAVES, ON, HEALTHY)) {
+            Rollout first = fleet.rollOut("filter", Rates.sending(10));
+            fleet.commit("other", ON);
+            fleet.database.run();
+            Rollout second = fleet.database.rollouts().live().getFirst();
+            Jdbc jdbc = fleet.database.database();
+            // As if the second commit did not concern the first canary.
+            jdbc.update(
+                    "DELETE FROM rollout_targets WHERE rollout_id = ?",
+                    parameters -> parameters.uuid(second.id().uuid()));
+
+            assertThat(second.id()).isNotEqualTo(first.id());
+            assertThat(source(fleet, second).unchanged()).hasSize(2);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void waitingForAPermitIsNoOutage() throws Exception {
+        try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
+            fleet.commit("next", ON);
+            fleet.step(Duration.ofSeconds(10));
+            Rollout rollout = fleet.rollout();
+            Analysis.Schedule schedule = rollout.analysis().orElseThrow().schedule();
+            Effect.AskCheck round =
+                    new Effect.AskCheck(rollout.id(), 0, Analysis.NAME, schedule.nextAt());
+            Semaphore slow = new Semaphore(0);
+            AnalysisRounds rounds =
+                    new AnalysisRounds(
+                            fleet.database.rollouts(),
+                            each -> {
+                                slow.acquireUninterruptibly();
+                                return source(fleet, each);
+                            },
+                            () -> Instant.EPOCH,
+                            fleet.database.clock());
+            List<FutureTask<Optional<EngineEvent.Analyzed>>> tasks =
+                    Stream.generate(() -> new FutureTask<>(() -> rounds.run(round)))
+                            .limit(3)
+                            .toList();
+            List<Thread> threads = tasks.stream().map(Thread.ofPlatform()::start).toList();
+            while (slow.getQueueLength() < 2
+                    || threads.stream().anyMatch(each -> each.getState() != Thread.State.WAITING)) {
+                Thread.sleep(10);
+            }
+
+            fleet.database.clock().advance(Duration.ofMinutes(2));
+            slow.release(3);
+
+            for (var task : tasks) {
+                Analysis next = task.get(30, TimeUnit.SECONDS).orElseThrow().analysis();
+                assertThat(next.schedule().observedSince()).isEqualTo(schedule.observedSince());
+            }
+        }
+    }
+
+    private static AnalysisSourcePg source(ReportingFleet fleet, Rollout rollout) {
+        return new AnalysisSourcePg(
+                fleet.database.database(), rollout, _ -> Optional.empty(), (_, _, _) -> List.of());
+    }
+}
