@@ -1,9 +1,11 @@
 package dev.myriarch.lib.telemetry;
 
+import com.google.protobuf.ByteString;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.lib.metrics.MetricType;
 import dev.myriarch.lib.metrics.Sample;
+import dev.myriarch.lib.proto.Otlp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +17,8 @@ import java.util.Map;
  * so that dashboards and alerts fit both ways.
  */
 final class MetricRecords {
-    private static final int CUMULATIVE = 2;
+    private static final Otlp.AggregationTemporality CUMULATIVE =
+            Otlp.AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE;
 
     private final long since;
     private final long now;
@@ -38,22 +41,28 @@ final class MetricRecords {
 
     private byte[] of(MetricRegistry.Reading reading) {
         MetricRegistry.Definition definition = reading.definition();
-        WireMessage points = new WireMessage();
+        Otlp.Points.Builder points = Otlp.Points.newBuilder();
         if (definition.type() == MetricType.HISTOGRAM) {
-            histograms(definition, reading.samples()).forEach(point -> points.message(1, point));
+            points.addAllDataPoints(histograms(definition, reading.samples()));
         } else {
-            reading.samples().forEach(sample -> points.message(1, number(definition, sample)));
+            reading.samples().forEach(sample -> points.addDataPoints(number(definition, sample)));
         }
-        WireMessage metric =
-                new WireMessage()
-                        .text(1, definition.name())
-                        .text(2, definition.help())
-                        .text(3, unit(definition.name()));
-        return switch (definition.type()) {
-            case GAUGE -> metric.message(5, points).toBytes();
-            case COUNTER -> metric.message(7, points.number(2, CUMULATIVE).number(3, 1)).toBytes();
-            case HISTOGRAM -> metric.message(9, points.number(2, CUMULATIVE)).toBytes();
-        };
+        Otlp.Metric.Builder metric =
+                Otlp.Metric.newBuilder()
+                        .setName(definition.name())
+                        .setDescription(definition.help())
+                        .setUnit(unit(definition.name()));
+        Otlp.Metric.Builder complete =
+                switch (definition.type()) {
+                    case GAUGE -> metric.setGauge(points);
+                    case COUNTER ->
+                            metric.setSum(
+                                    points.setAggregationTemporality(CUMULATIVE)
+                                            .setIsMonotonic(true));
+                    case HISTOGRAM ->
+                            metric.setHistogram(points.setAggregationTemporality(CUMULATIVE));
+                };
+        return complete.build().toByteArray();
     }
 
     /** Names end with their unit, and with {@code _total} behind it. */
@@ -65,32 +74,33 @@ final class MetricRecords {
         return bare.endsWith("_bytes") ? "By" : "";
     }
 
-    private WireMessage number(MetricRegistry.Definition definition, Sample sample) {
-        return times(definition)
-                .real(4, sample.value())
-                .attributes(7, labels(definition, sample.labels()));
+    private ByteString number(MetricRegistry.Definition definition, Sample sample) {
+        Otlp.NumberDataPoint.Builder point =
+                Otlp.NumberDataPoint.newBuilder()
+                        .setTimeUnixNano(now)
+                        .setAsDouble(sample.value())
+                        .addAllAttributes(labels(definition, sample.labels()));
+        if (definition.type() != MetricType.GAUGE) {
+            point.setStartTimeUnixNano(since);
+        }
+        return point.build().toByteString();
     }
 
-    private WireMessage times(MetricRegistry.Definition definition) {
-        WireMessage point = new WireMessage().fixed(3, now);
-        return definition.type() == MetricType.GAUGE ? point : point.fixed(2, since);
-    }
-
-    private static Map<String, Value> labels(
+    private static List<ByteString> labels(
             MetricRegistry.Definition definition, List<String> values) {
         Map<String, Value> labels = new LinkedHashMap<>();
         for (int at = 0; at < values.size(); at++) {
             labels.put(definition.labels().get(at), Value.of(values.get(at)));
         }
-        return labels;
+        return OtlpEncoding.attributes(labels);
     }
 
     /** The samples of each series come one after the other and end with the count. */
-    private List<WireMessage> histograms(
+    private List<ByteString> histograms(
             MetricRegistry.Definition definition, List<Sample> samples) {
-        List<WireMessage> points = new ArrayList<>();
+        List<ByteString> points = new ArrayList<>();
         List<Long> counts = new ArrayList<>();
-        List<Long> bounds = new ArrayList<>();
+        List<Double> bounds = new ArrayList<>();
         long before = 0;
         double sum = 0;
         for (Sample sample : samples) {
@@ -101,18 +111,22 @@ final class MetricRecords {
                     before = upTo;
                     sample.bound()
                             .filter(bound -> !bound.equals("+Inf"))
-                            .map(bound -> Double.doubleToLongBits(Double.parseDouble(bound)))
+                            .map(Double::parseDouble)
                             .ifPresent(bounds::add);
                 }
                 case "_sum" -> sum = sample.value();
                 default -> {
                     points.add(
-                            times(definition)
-                                    .fixed(4, (long) sample.value())
-                                    .real(5, sum)
-                                    .fixed(6, counts)
-                                    .fixed(7, bounds)
-                                    .attributes(9, labels(definition, sample.labels())));
+                            Otlp.HistogramDataPoint.newBuilder()
+                                    .setStartTimeUnixNano(since)
+                                    .setTimeUnixNano(now)
+                                    .setCount((long) sample.value())
+                                    .setSum(sum)
+                                    .addAllBucketCounts(counts)
+                                    .addAllExplicitBounds(bounds)
+                                    .addAllAttributes(labels(definition, sample.labels()))
+                                    .build()
+                                    .toByteString());
                     counts.clear();
                     bounds.clear();
                     before = 0;

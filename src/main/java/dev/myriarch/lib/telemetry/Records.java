@@ -1,8 +1,13 @@
 package dev.myriarch.lib.telemetry;
 
+import com.google.protobuf.ByteString;
 import dev.myriarch.lib.base.Span;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.proto.Otlp;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 
 /** Spans and lines of the log as messages of opentelemetry-proto. */
 final class Records {
@@ -11,48 +16,63 @@ final class Records {
     /** Everything is recorded, and the id of a trace ends with random bits. */
     private static final int FLAGS = 0x03;
 
-    private static final int INTERNAL = 1;
-    private static final int SERVER = 2;
-    private static final int ERROR = 2;
-
     private Records() {}
 
     /** A {@code Span}. */
     static byte[] of(Span.Ended span) {
-        WireMessage message =
-                new WireMessage()
-                        .id(1, span.context().trace())
-                        .id(2, span.context().id())
-                        .text(5, span.name())
-                        .number(6, span.kind() == Span.Kind.SERVER ? SERVER : INTERNAL)
-                        .fixed(7, nanos(span.begin()))
-                        .fixed(8, nanos(span.begin(), span.took()))
-                        .attributes(9, span.attributes())
-                        .fixed(16, FLAGS);
-        span.parent().ifPresent(parent -> message.id(4, parent.id()));
+        Otlp.Span.Builder message =
+                Otlp.Span.newBuilder()
+                        .setTraceId(id(span.context().trace()))
+                        .setSpanId(id(span.context().id()))
+                        .setNameBytes(ByteString.copyFromUtf8(span.name()))
+                        .setKind(
+                                span.kind() == Span.Kind.SERVER
+                                        ? Otlp.Span.Kind.KIND_SERVER
+                                        : Otlp.Span.Kind.KIND_INTERNAL)
+                        .setStartTimeUnixNano(nanos(span.begin()))
+                        .setEndTimeUnixNano(nanos(span.begin(), span.took()))
+                        .addAllAttributes(OtlpEncoding.attributes(span.attributes()))
+                        .setFlags(FLAGS);
+        span.parent().ifPresent(parent -> message.setParentSpanId(id(parent.id())));
         span.link()
                 .ifPresent(link ->
-                        message.message(
-                                13, new WireMessage().id(1, link.trace()).id(2, link.id())));
+                        message.addLinks(
+                                Otlp.Span.Link.newBuilder()
+                                        .setTraceId(id(link.trace()))
+                                        .setSpanId(id(link.id()))
+                                        .build()
+                                        .toByteString()));
         if (span.attributes().containsKey(Span.ERROR)) {
-            message.message(15, new WireMessage().number(3, ERROR));
+            message.setStatus(
+                    Otlp.Span.Status.newBuilder().setCode(Otlp.Span.Status.Code.CODE_ERROR));
         }
-        return message.toBytes();
+        return message.build().toByteArray();
     }
 
     /** A {@code LogRecord}. */
     static byte[] of(LogEntry entry) {
-        WireMessage message =
-                new WireMessage()
-                        .fixed(1, nanos(entry.time()))
-                        .number(2, entry.severity().number())
-                        .text(3, entry.severity().name())
-                        .message(5, new WireMessage().text(1, entry.text()))
-                        .attributes(6, entry.attributes())
-                        .fixed(11, nanos(entry.time()));
+        Otlp.LogRecord.Builder message =
+                Otlp.LogRecord.newBuilder()
+                        .setTimeUnixNano(nanos(entry.time()))
+                        .setSeverityNumber(entry.severity().number())
+                        .setSeverityText(entry.severity().name())
+                        .setBody(OtlpEncoding.value(Value.of(entry.text())))
+                        .addAllAttributes(OtlpEncoding.attributes(entry.attributes()))
+                        .setObservedTimeUnixNano(nanos(entry.time()));
         entry.span()
-                .ifPresent(span -> message.fixed(8, FLAGS).id(9, span.trace()).id(10, span.id()));
-        return message.toBytes();
+                .ifPresent(span ->
+                        message.setFlags(FLAGS)
+                                .setTraceId(id(span.trace()))
+                                .setSpanId(id(span.id())));
+        return message.build().toByteArray();
+    }
+
+    private static ByteString id(long span) {
+        return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(span).flip());
+    }
+
+    private static ByteString id(UUID trace) {
+        return id(trace.getMostSignificantBits()).concat(id(trace.getLeastSignificantBits()));
     }
 
     static long nanos(Instant time) {

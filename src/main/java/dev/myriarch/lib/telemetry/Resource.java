@@ -1,7 +1,9 @@
 package dev.myriarch.lib.telemetry;
 
+import com.google.protobuf.ByteString;
 import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.proto.Otlp;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,16 +34,13 @@ public record Resource(String version, String instance, String environment) {
 
     /** The body of a request; metrics, traces and logs have the same form and other records. */
     byte[] request(List<byte[]> records) {
-        WireMessage scope =
-                new WireMessage()
-                        .message(1, new WireMessage().text(1, Brand.NAME).text(2, version));
-        records.forEach(each -> scope.bytes(2, each));
-        return new WireMessage()
-                .message(
-                        1,
-                        new WireMessage()
-                                .message(1, new WireMessage().attributes(1, attributes()))
-                                .message(2, scope))
-                .toBytes();
+        Otlp.ScopeRecords.Builder scope =
+                Otlp.ScopeRecords.newBuilder()
+                        .setScope(
+                                Otlp.InstrumentationScope.newBuilder()
+                                        .setName(Brand.NAME)
+                                        .setVersion(version));
+        records.forEach(each -> scope.addRecords(ByteString.copyFrom(each)));
+        return OtlpEncoding.request(attributes(), List.of(scope.build()));
     }
 }

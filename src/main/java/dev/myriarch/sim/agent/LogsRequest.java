@@ -1,7 +1,8 @@
 package dev.myriarch.sim.agent;
 
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.telemetry.WireMessage;
+import dev.myriarch.lib.proto.Otlp;
+import dev.myriarch.lib.telemetry.OtlpEncoding;
 import dev.myriarch.sim.agent.TelemetryPlan.Exporter;
 import dev.myriarch.sim.agent.Traffic.Condition;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Writes an OTLP {@code ExportLogsServiceRequest} with what a real collector logs while it loses
- * data. Field numbers are those of opentelemetry-proto 1.
+ * data.
  */
 final class LogsRequest {
     private static final String SCOPE = "go.opentelemetry.io/collector/service";
@@ -45,9 +46,10 @@ final class LogsRequest {
         if (entries.isEmpty() || !report.plan().logs()) {
             return Optional.empty();
         }
-        WireMessage all = new WireMessage().message(1, TelemetryReport.resource(resource));
-        entries.forEach(entry -> all.message(2, write(report, entry)));
-        return Optional.of(new WireMessage().message(1, all).toBytes());
+        return Optional.of(
+                OtlpEncoding.request(
+                        Value.ofTexts(resource).entries(),
+                        entries.stream().map(entry -> write(report, entry)).toList()));
     }
 
     private static Optional<Entry> failure(TelemetryReport report, Exporter exporter) {
@@ -97,21 +99,25 @@ final class LogsRequest {
     }
 
     /** A {@code ScopeLogs}: the collector names the component in the scope. */
-    private static WireMessage write(TelemetryReport report, Entry entry) {
+    private static Otlp.ScopeRecords write(TelemetryReport report, Entry entry) {
         long time = TelemetryReport.nanos(report.traffic().at());
-        WireMessage record =
-                new WireMessage()
-                        .fixed(1, time)
-                        .number(2, entry.level().number())
-                        .text(3, entry.level().text())
-                        .message(5, WireMessage.any(Value.of(entry.message())))
-                        .fixed(11, time);
+        Otlp.LogRecord.Builder record =
+                Otlp.LogRecord.newBuilder()
+                        .setTimeUnixNano(time)
+                        .setSeverityNumber(entry.level().number())
+                        .setSeverityText(entry.level().text())
+                        .setBody(OtlpEncoding.value(Value.of(entry.message())))
+                        .setObservedTimeUnixNano(time);
         String key = report.hasNewerForm() ? "exception.message" : "error";
-        entry.error().ifPresent(error -> record.attributes(6, Map.of(key, Value.of(error))));
-        WireMessage scope =
-                new WireMessage()
-                        .text(1, SCOPE)
-                        .attributes(3, Value.ofTexts(entry.component()).entries());
-        return new WireMessage().message(1, scope).message(2, record);
+        entry.error()
+                .ifPresent(error ->
+                        record.addAllAttributes(TelemetryReport.attributes(Map.of(key, error))));
+        return Otlp.ScopeRecords.newBuilder()
+                .setScope(
+                        Otlp.InstrumentationScope.newBuilder()
+                                .setName(SCOPE)
+                                .addAllAttributes(TelemetryReport.attributes(entry.component())))
+                .addRecords(record.build().toByteString())
+                .build();
     }
 }

@@ -1,10 +1,13 @@
 package dev.myriarch.sim.agent;
 
+import com.google.protobuf.Message;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.telemetry.WireMessage;
+import dev.myriarch.lib.proto.Otlp;
+import dev.myriarch.lib.telemetry.OtlpEncoding;
 import dev.myriarch.sim.agent.TelemetryPlan.Exporter;
 import dev.myriarch.sim.agent.TelemetryPlan.Stage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,13 +15,14 @@ import java.util.Map;
 
 /**
  * Writes an OTLP {@code ExportMetricsServiceRequest} with the scopes, names and attributes of a
- * real collector. As there, counters are cumulative and absent until their first event. Field
- * numbers are those of opentelemetry-proto 1. Confined to one call.
+ * real collector. As there, counters are cumulative and absent until their first event. Confined to
+ * one call.
  */
 final class MetricsRequest {
     private static final String MODULE = "go.opentelemetry.io/collector/";
     private static final String SERVICE = "service";
-    private static final int CUMULATIVE = 2;
+    private static final Otlp.AggregationTemporality CUMULATIVE =
+            Otlp.AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE;
     private static final double BATCH_SECONDS = 5;
     private static final long MIB = 1 << 20;
 
@@ -27,22 +31,13 @@ final class MetricsRequest {
     private final Map<String, Map<String, Metric>> scopes = new LinkedHashMap<>();
 
     private enum Type {
-        GAUGE(5),
-        COUNTER(7),
-        UP_DOWN_COUNTER(7),
-        HISTOGRAM(9);
-
-        private final int field;
-
-        Type(int field) {
-            this.field = field;
-        }
+        GAUGE,
+        COUNTER,
+        UP_DOWN_COUNTER,
+        HISTOGRAM
     }
 
-    /**
-     * @param points a Gauge, Sum or Histogram
-     */
-    private record Metric(Type type, WireMessage points) {}
+    private record Metric(Type type, Otlp.Points.Builder points) {}
 
     private MetricsRequest(TelemetryReport report) {
         this.report = report;
@@ -74,8 +69,8 @@ final class MetricsRequest {
                 SERVICE,
                 "process_cpu_seconds",
                 Type.COUNTER,
-                point(Map.of()).real(4, 0.2 + uptime * 0.003 + items * 5e-5));
-        add(SERVICE, "process_uptime", Type.COUNTER, point(Map.of()).real(4, uptime));
+                point(Map.of()).setAsDouble(0.2 + uptime * 0.003 + items * 5e-5).build());
+        add(SERVICE, "process_uptime", Type.COUNTER, point(Map.of()).setAsDouble(uptime).build());
         add(SERVICE, "process_memory_rss", Type.GAUGE, Map.of(), 48 * MIB + heap);
         add(SERVICE, "process_runtime_heap_alloc_bytes", Type.GAUGE, Map.of(), heap);
         add(SERVICE, "process_runtime_total_sys_memory_bytes", Type.GAUGE, Map.of(), 2 * heap);
@@ -167,9 +162,13 @@ final class MetricsRequest {
                     scope,
                     "processor_batch_batch_send_size",
                     Type.HISTOGRAM,
-                    times().attributes(9, Value.ofTexts(attributes).entries())
-                            .fixed(4, batches)
-                            .fixed(6, List.of(batches)));
+                    Otlp.HistogramDataPoint.newBuilder()
+                            .setStartTimeUnixNano(TelemetryReport.nanos(traffic.start()))
+                            .setTimeUnixNano(TelemetryReport.nanos(traffic.at()))
+                            .addAllAttributes(TelemetryReport.attributes(attributes))
+                            .setCount(batches)
+                            .addBucketCounts(batches)
+                            .build());
         });
     }
 
@@ -229,49 +228,49 @@ final class MetricsRequest {
         return (long) (rate * seconds);
     }
 
-    private WireMessage times() {
-        return new WireMessage()
-                .fixed(2, TelemetryReport.nanos(traffic.start()))
-                .fixed(3, TelemetryReport.nanos(traffic.at()));
-    }
-
-    /** A {@code NumberDataPoint} without its value. */
-    private WireMessage point(Map<String, String> attributes) {
-        return times().attributes(7, Value.ofTexts(attributes).entries());
+    /** A point without its value. */
+    private Otlp.NumberDataPoint.Builder point(Map<String, String> attributes) {
+        return Otlp.NumberDataPoint.newBuilder()
+                .setStartTimeUnixNano(TelemetryReport.nanos(traffic.start()))
+                .setTimeUnixNano(TelemetryReport.nanos(traffic.at()))
+                .addAllAttributes(TelemetryReport.attributes(attributes));
     }
 
     private void add(
             String scope, String name, Type type, Map<String, String> attributes, long value) {
-        add(scope, name, type, point(attributes).fixed(6, value));
+        add(scope, name, type, point(attributes).setAsInt(value).build());
     }
 
-    private void add(String scope, String name, Type type, WireMessage point) {
+    private void add(String scope, String name, Type type, Message point) {
         scopes.computeIfAbsent(scope, _ -> new LinkedHashMap<>())
-                .computeIfAbsent(name, _ -> new Metric(type, new WireMessage()))
+                .computeIfAbsent(name, _ -> new Metric(type, Otlp.Points.newBuilder()))
                 .points()
-                .message(1, point);
+                .addDataPoints(point.toByteString());
     }
 
     private byte[] write(Map<String, String> resource) {
-        WireMessage all = new WireMessage().message(1, TelemetryReport.resource(resource));
+        List<Otlp.ScopeRecords> all = new ArrayList<>();
         scopes.forEach((scope, metrics) -> {
-            WireMessage ofScope =
-                    new WireMessage().message(1, new WireMessage().text(1, MODULE + scope));
-            metrics.forEach((name, metric) -> {
-                if (metric.type() != Type.GAUGE) {
-                    metric.points().number(2, CUMULATIVE);
-                }
-                if (metric.type() == Type.COUNTER) {
-                    metric.points().number(3, 1);
-                }
-                ofScope.message(
-                        2,
-                        new WireMessage()
-                                .text(1, "otelcol_" + name)
-                                .message(metric.type().field, metric.points()));
-            });
-            all.message(2, ofScope);
+            Otlp.ScopeRecords.Builder ofScope =
+                    Otlp.ScopeRecords.newBuilder()
+                            .setScope(
+                                    Otlp.InstrumentationScope.newBuilder().setName(MODULE + scope));
+            metrics.forEach((name, metric) ->
+                    ofScope.addRecords(write(name, metric).build().toByteString()));
+            all.add(ofScope.build());
         });
-        return new WireMessage().message(1, all).toBytes();
+        return OtlpEncoding.request(Value.ofTexts(resource).entries(), all);
+    }
+
+    private static Otlp.Metric.Builder write(String name, Metric metric) {
+        Otlp.Metric.Builder named = Otlp.Metric.newBuilder().setName("otelcol_" + name);
+        Otlp.Points.Builder points = metric.points();
+        return switch (metric.type()) {
+            case GAUGE -> named.setGauge(points);
+            case COUNTER ->
+                    named.setSum(points.setAggregationTemporality(CUMULATIVE).setIsMonotonic(true));
+            case UP_DOWN_COUNTER -> named.setSum(points.setAggregationTemporality(CUMULATIVE));
+            case HISTOGRAM -> named.setHistogram(points.setAggregationTemporality(CUMULATIVE));
+        };
     }
 }

@@ -1,10 +1,12 @@
 package dev.myriarch.sim.agent;
 
+import com.google.protobuf.ByteString;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.telemetry.WireMessage;
+import dev.myriarch.lib.telemetry.OtlpEncoding;
 import dev.myriarch.sim.agent.TelemetryPlan.Exporter;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -32,9 +34,8 @@ record TelemetryReport(
                         .isPresent();
     }
 
-    /** An OTLP {@code Resource}. */
-    static WireMessage resource(Map<String, String> attributes) {
-        return new WireMessage().attributes(1, Value.ofTexts(attributes).entries());
+    static List<ByteString> attributes(Map<String, String> texts) {
+        return OtlpEncoding.attributes(Value.ofTexts(texts).entries());
     }
 
     static long nanos(Instant instant) {

@@ -142,7 +142,7 @@ class ExporterServerTest {
 
     @Test
     void partOfARequestCanBeRefused() {
-        answer = new WireMessage().message(1, new WireMessage().number(1, 1)).toBytes();
+        answer = new byte[] {0x0a, 2, 0x08, 1}; // partial_success {rejected_spans: 1}
         try (Exporter exporter = exporter()) {
             exporter.tracer().run("outer", () -> {});
             awaitCount("refused", 1);

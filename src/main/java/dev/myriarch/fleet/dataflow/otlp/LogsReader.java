@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.dataflow.otlp;
 
+import com.google.protobuf.ByteString;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -8,14 +9,13 @@ import dev.myriarch.fleet.dataflow.FlowReport;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.LogsReport;
 import dev.myriarch.fleet.dataflow.RejectedItems;
+import dev.myriarch.lib.proto.Otlp;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -89,22 +89,18 @@ final class LogsReader implements ResourceReader {
     }
 
     @Override
-    public void readScope(ProtoFields scope) throws IOException {
-        Map<String, String> attributes = Map.of();
-        List<Line> lines = new ArrayList<>();
-        while (scope.next()) {
-            if (scope.isBytes(1)) {
-                attributes = scope.attributes(3, SCOPE_ATTRIBUTES);
-            } else if (scope.isBytes(2)) {
-                readRecord(scope.message()).ifPresent(lines::add);
-            }
-        }
+    public void readScope(Otlp.ScopeRecords scope) throws IOException {
+        Map<String, String> attributes =
+                OtlpDecoding.attributes(scope.getScope().getAttributesList(), SCOPE_ATTRIBUTES);
         String id = ResourceReader.cut(attributes.getOrDefault(ID, ""), MAX_NAME_LENGTH);
         Optional<ComponentRef> component =
                 FlowComponentKind.parse(attributes.getOrDefault(KIND, "").toLowerCase(Locale.ROOT))
                         .filter(_ -> !id.isEmpty())
                         .map(kind -> new ComponentRef(kind, id));
-        lines.forEach(line -> add(line, component));
+        for (ByteString record : scope.getRecordsList()) {
+            readRecord(OtlpDecoding.parse(Otlp.LogRecord.parser(), record))
+                    .ifPresent(line -> add(line, component));
+        }
     }
 
     @Override
@@ -145,22 +141,11 @@ final class LogsReader implements ResourceReader {
         }
     }
 
-    private static Optional<Line> readRecord(ProtoFields record) throws IOException {
-        long time = 0;
-        long severity = 0;
-        String body = "";
-        Map<String, String> attributes = new HashMap<>();
-        while (record.next()) {
-            if (record.isFixed64(1)) {
-                time = record.fixed64();
-            } else if (record.isVarint(2)) {
-                severity = record.varint();
-            } else if (record.isBytes(5)) {
-                body = record.stringValue();
-            } else if (record.isBytes(6)) {
-                record.attribute(RECORD_ATTRIBUTES, attributes);
-            }
-        }
+    private static Optional<Line> readRecord(Otlp.LogRecord record) throws IOException {
+        int severity = record.getSeverityNumber();
+        String body = OtlpDecoding.text(record.getBody());
+        Map<String, String> attributes =
+                OtlpDecoding.attributes(record.getAttributesList(), RECORD_ATTRIBUTES);
         boolean isPartial = body.equals(PARTIAL_SUCCESS);
         String error =
                 (isPartial ? Stream.of(REASON) : ERROR_ATTRIBUTES.stream())
@@ -181,7 +166,7 @@ final class LogsReader implements ResourceReader {
                 new Line(
                         severity >= ERROR,
                         ResourceReader.cut(message, MAX_MESSAGE_LENGTH),
-                        time,
+                        record.getTimeUnixNano(),
                         isPartial ? rejectedCounts(attributes) : Map.of()));
     }
 

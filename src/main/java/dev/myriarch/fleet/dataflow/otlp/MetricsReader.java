@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.dataflow.otlp;
 
+import com.google.protobuf.ByteString;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -8,6 +9,7 @@ import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowReport;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.MetricsReport;
+import dev.myriarch.lib.proto.Otlp;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,8 +31,6 @@ final class MetricsReader implements ResourceReader {
     /** From 0.152. A distribution with version numbers of its own says nothing about its core. */
     private static final Pattern COUNTS_REQUESTS =
             Pattern.compile("v?0\\.(15[2-9]|1[6-9]\\d|[2-9]\\d\\d)\\.");
-
-    private static final int DELTA = 1;
 
     /** Keeps every sum and rate finite, also as a float. */
     private static final double MAX_VALUE = 1e18;
@@ -117,11 +117,9 @@ final class MetricsReader implements ResourceReader {
     }
 
     @Override
-    public void readScope(ProtoFields scope) throws IOException {
-        while (scope.next()) {
-            if (scope.isBytes(2)) {
-                readMetric(scope.message());
-            }
+    public void readScope(Otlp.ScopeRecords scope) throws IOException {
+        for (ByteString metric : scope.getRecordsList()) {
+            readMetric(OtlpDecoding.parse(Otlp.Metric.parser(), metric));
         }
     }
 
@@ -148,41 +146,31 @@ final class MetricsReader implements ResourceReader {
         return requests == null ? counts.sent() + counts.failed() == 0 : requests == 0;
     }
 
-    private void readMetric(ProtoFields metric) throws IOException {
-        String name = "";
-        ProtoFields data = null;
-        boolean isSum = false;
-        while (metric.next()) {
-            if (metric.isBytes(1)) {
-                name = metric.text();
-            } else if (metric.isBytes(5) || metric.isBytes(7)) {
-                isSum = metric.isBytes(7);
-                data = metric.message();
-            }
-        }
-        if (data != null && (MEANINGS.containsKey(name) || PROCESS_METRICS.contains(name))) {
+    private void readMetric(Otlp.Metric metric) throws IOException {
+        String name = metric.getName();
+        if (MEANINGS.containsKey(name) || PROCESS_METRICS.contains(name)) {
             // A sum that can fall is cumulative even among deltas.
-            readPoints(name, data, isSum && !name.equals(IN_FLIGHT));
+            readPoints(
+                    name,
+                    metric.hasSum() ? metric.getSum() : metric.getGauge(),
+                    metric.hasSum() && !name.equals(IN_FLIGHT));
         }
     }
 
-    /** Reads a {@code Gauge} or a {@code Sum}. */
-    private void readPoints(String name, ProtoFields data, boolean isSum) throws IOException {
-        boolean isDelta = false;
+    private void readPoints(String name, Otlp.Points data, boolean isSum) throws IOException {
+        boolean isDelta =
+                data.getAggregationTemporality()
+                        == Otlp.AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA;
         Point oldest = null;
-        while (data.next()) {
-            if (data.isVarint(2)) {
-                isDelta = data.varint() == DELTA;
-            } else if (data.isBytes(1)) {
-                Point point = readPoint(data.message());
-                if (point.value >= 0 && point.value <= MAX_VALUE) {
-                    add(name, point);
-                }
-                if (point.start >= 0
-                        && point.start <= point.time
-                        && (oldest == null || point.start < oldest.start)) {
-                    oldest = point;
-                }
+        for (ByteString bytes : data.getDataPointsList()) {
+            Point point = readPoint(OtlpDecoding.parse(Otlp.NumberDataPoint.parser(), bytes));
+            if (point.value >= 0 && point.value <= MAX_VALUE) {
+                add(name, point);
+            }
+            if (point.start >= 0
+                    && point.start <= point.time
+                    && (oldest == null || point.start < oldest.start)) {
+                oldest = point;
             }
         }
         if (isSum && oldest != null && !hasUptime) {
@@ -193,25 +181,12 @@ final class MetricsReader implements ResourceReader {
         }
     }
 
-    private static Point readPoint(ProtoFields point) throws IOException {
-        long start = 0;
-        long time = 0;
-        double value = 0;
-        Map<String, String> attributes = new HashMap<>();
-        while (point.next()) {
-            if (point.isFixed64(2)) {
-                start = point.fixed64();
-            } else if (point.isFixed64(3)) {
-                time = point.fixed64();
-            } else if (point.isFixed64(4)) {
-                value = Double.longBitsToDouble(point.fixed64());
-            } else if (point.isFixed64(6)) {
-                value = (double) point.fixed64();
-            } else if (point.isBytes(7)) {
-                point.attribute(ATTRIBUTES, attributes);
-            }
-        }
-        return new Point(start, time, value, attributes);
+    private static Point readPoint(Otlp.NumberDataPoint point) throws IOException {
+        return new Point(
+                point.getStartTimeUnixNano(),
+                point.getTimeUnixNano(),
+                point.hasAsInt() ? (double) point.getAsInt() : point.getAsDouble(),
+                OtlpDecoding.attributes(point.getAttributesList(), ATTRIBUTES));
     }
 
     /** Points that differ in other attributes, such as the transport, are summed. */

@@ -1,6 +1,9 @@
 package dev.myriarch.fleet.dataflow.otlp;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.myriarch.fleet.dataflow.FlowReport;
+import dev.myriarch.lib.proto.Otlp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,17 +37,18 @@ final class OtlpRequestParser {
     static Result parse(byte[] body, Supplier<ResourceReader> readers) {
         List<Resource> resources = new ArrayList<>();
         try {
-            ProtoFields request = new ProtoFields(body);
-            int count = 0;
-            while (request.next()) {
-                if (!request.isBytes(1)) {
-                    continue;
-                }
-                if (++count > MAX_RESOURCES) {
-                    return new Result.Malformed(
-                            "a request may have at most " + MAX_RESOURCES + " resources");
-                }
-                readResource(request.message(), readers.get()).ifPresent(resources::add);
+            Otlp.ExportRequest request =
+                    OtlpDecoding.parse(
+                            Otlp.ExportRequest.parser(), UnsafeByteOperations.unsafeWrap(body));
+            if (request.getResourcesCount() > MAX_RESOURCES) {
+                return new Result.Malformed(
+                        "a request may have at most " + MAX_RESOURCES + " resources");
+            }
+            for (ByteString resource : request.getResourcesList()) {
+                readResource(
+                                OtlpDecoding.parse(Otlp.ResourceRecords.parser(), resource),
+                                readers.get())
+                        .ifPresent(resources::add);
             }
         } catch (IOException notProtobuf) {
             return new Result.Malformed("the body is not an OTLP export request in protobuf");
@@ -52,15 +56,13 @@ final class OtlpRequestParser {
         return new Result.Parsed(resources);
     }
 
-    private static Optional<Resource> readResource(ProtoFields resource, ResourceReader reader)
-            throws IOException {
-        Map<String, String> attributes = Map.of();
-        while (resource.next()) {
-            if (resource.isBytes(1)) {
-                attributes = resource.attributes(1, RESOURCE_ATTRIBUTES);
-            } else if (resource.isBytes(2)) {
-                reader.readScope(resource.message());
-            }
+    private static Optional<Resource> readResource(
+            Otlp.ResourceRecords resource, ResourceReader reader) throws IOException {
+        Map<String, String> attributes =
+                OtlpDecoding.attributes(
+                        resource.getResource().getAttributesList(), RESOURCE_ATTRIBUTES);
+        for (ByteString scope : resource.getScopesList()) {
+            reader.readScope(OtlpDecoding.parse(Otlp.ScopeRecords.parser(), scope));
         }
         String instanceId =
                 ResourceReader.cut(

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.dataflow.otlp;
 
 import dev.myriarch.fleet.dataflow.FlowReport;
+import dev.myriarch.lib.proto.Otlp;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ interface ResourceReader {
     int MAX_NAME_LENGTH = 255;
 
     /** Reads a {@code ScopeMetrics} or {@code ScopeLogs}. */
-    void readScope(ProtoFields scope) throws IOException;
+    void readScope(Otlp.ScopeRecords scope) throws IOException;
 
     /**
      * Empty when the resource had nothing that the server keeps.
