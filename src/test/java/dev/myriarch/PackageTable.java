@@ -62,6 +62,7 @@ final class PackageTable {
                         "http.net, http.protocol, http.tls: reads answers, and knows networks and certificates"),
                 rule(
                                 "telemetry",
+                                "proto: the messages of OTLP",
                                 "base: spans and values",
                                 "metrics: what is sent",
                                 "outbound: calls the receiver")
@@ -111,6 +112,7 @@ final class PackageTable {
                 adapter(
                                 "dataflow.otlp",
                                 "dataflow",
+                                "proto: the messages of OTLP",
                                 "auth.token: collectors present an enrollment token",
                                 "http.net, http.protocol, http.server: the endpoint",
                                 "metrics: requests are counted",

@@ -1,12 +1,11 @@
 package dev.myriarch.lib.telemetry;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.WireFormat;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.outbound.HttpCall;
 import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.lib.outbound.OutboundException;
 import dev.myriarch.lib.outbound.OutboundResponse;
+import dev.myriarch.lib.proto.Otlp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,11 +22,6 @@ import java.util.zip.GZIPOutputStream;
 final class Receiver {
     private static final HttpCall.Limits LIMITS =
             new HttpCall.Limits(Duration.ofSeconds(10), 64 << 10, 0);
-
-    /** Field 1 of the answer is a message, and field 1 of that a number. */
-    private static final int PARTIAL_SUCCESS = 1 << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
-
-    private static final int REFUSED_RECORDS = 1 << 3 | WireFormat.WIRETYPE_VARINT;
 
     private final HttpCaller http;
     private final URI endpoint;
@@ -103,15 +97,12 @@ final class Receiver {
         };
     }
 
-    /** The first number in {@code partial_success}; what is no such message refuses nothing. */
+    /** The count in {@code partial_success}; what is no such message refuses nothing. */
     private static long refused(byte[] body) {
         try {
-            CodedInputStream answer = CodedInputStream.newInstance(body);
-            if (answer.readTag() != PARTIAL_SUCCESS) {
-                return 0;
-            }
-            CodedInputStream partial = CodedInputStream.newInstance(answer.readByteArray());
-            return partial.readTag() == REFUSED_RECORDS ? Math.max(0, partial.readInt64()) : 0;
+            return Math.max(
+                    0,
+                    Otlp.ExportResponse.parseFrom(body).getPartialSuccess().getRejectedRecords());
         } catch (IOException unknown) {
             return 0;
         }

@@ -265,4 +265,16 @@ class OtlpRequestParserTest {
             }
         }
     }
+
+    @Test
+    void invalidUtf8DoesNotLoseTheReport() {
+        byte[] body = OtlpBodies.log("agent", 17, "failed", "cut ~");
+        body[body.length - 1] = (byte) 0xff;
+
+        LogsReport report = (LogsReport) parse(body, () -> new LogsReader(at(0))).getFirst();
+
+        assertThat(report.entries())
+                .extracting(CollectorLogEntry::message)
+                .containsExactly("failed: cut \uFFFD");
+    }
 }
