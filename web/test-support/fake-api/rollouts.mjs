@@ -24,6 +24,7 @@ const ALLOWED = {
   'retry-failed': ['paused', 'failed'],
   'override-freeze': [],
   'accept-volume-drop': [],
+  'accept-finding': [],
 };
 /** @type {Record<Action, Rollout['status']>} */
 const AFTER = {
@@ -35,6 +36,7 @@ const AFTER = {
   'retry-failed': 'running',
   'override-freeze': 'running',
   'accept-volume-drop': 'running',
+  'accept-finding': 'running',
 };
 
 /** @param {readonly Target['status'][]} statuses @returns {Counts} */

@@ -22,6 +22,7 @@ import { RevertButton } from '../../shared/ui/RevertDialog';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
+import { AcceptFindings } from './AcceptFindings';
 import { Actions } from './Actions';
 import { PERMISSION } from './actions';
 import { Changes } from './Changes';
@@ -121,6 +122,7 @@ function View({ rollout }: { rollout: Rollout }) {
           ...(mayApprove && { detail: 'Awaiting your approval' }),
         }}
       >
+        <AcceptFindings rollout={rollout} />
         <Actions rollout={rollout} />
         {(rollout.status === 'paused' || rollout.status === 'failed') && (
           <RunbookLink name="release" />

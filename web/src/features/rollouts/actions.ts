@@ -14,7 +14,8 @@ export const ACTIONS = [
   'rollback',
   'abort',
 ] as const satisfies readonly RolloutAction['action'][];
-export type ActionName = RolloutAction['action'];
+/** An action on the whole rollout; a finding is accepted by its ID. */
+export type ActionName = Exclude<RolloutAction['action'], 'accept-finding'>;
 
 /** After failures the actions that spread the change any further do not come first. */
 export const ACTIONS_AFTER_FAILURES: readonly ActionName[] = [
@@ -71,6 +72,22 @@ export function useRolloutAction(
     onSuccess: async () => {
       onDone?.();
       announceNow(DONE[action]);
+      await refresh();
+    },
+    onError: refresh,
+  });
+}
+
+/** Accepts one finding as intended. The server refuses if that finding is no longer open. */
+export function useAcceptFinding(id: string, finding: string, onDone: () => void) {
+  const client = useQueryClient();
+  const refresh = () => client.invalidateQueries({ queryKey: rolloutKeys.all });
+  return useMutation({
+    mutationFn: (reason: string) =>
+      post('/rollouts/{id}/actions/accept-finding', { finding, reason }, { path: { id } }),
+    onSuccess: async () => {
+      onDone();
+      announceNow('Finding accepted for this rollout');
       await refresh();
     },
     onError: refresh,
