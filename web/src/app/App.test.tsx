@@ -64,13 +64,13 @@ describe('the application', () => {
 
   it('keeps the advice on a rejected search while an event reloads the list', async () => {
     const api = await startApi();
-    open('/agents?q=compnent%3Dnginx');
+    open('/agents?q=%28gw');
     await screen.findByText('Live');
-    await screen.findByText('Unknown search key compnent');
+    await screen.findByText('The ( at position 1 is not closed');
     api.override('/agents', 'never');
     api.broadcast('agent.updated', { id: [...api.state.agents.keys()][0] });
     await screen.findByText('Loading the agents');
-    expect(screen.getByRole('alert').textContent).toBe('Unknown search key compnent');
+    expect(screen.getByRole('alert').textContent).toBe('The ( at position 1 is not closed');
   });
 
   it('stops and says so when the session ended', async () => {

@@ -74,6 +74,12 @@ export function useSearchGroups(text: string): {
     Agents: agents,
     Commits: commits,
   });
+  const errors = queries.flatMap(([title, { error }]) => {
+    if (!error || !isCurrent) return [];
+    const { detail, message } = asApiError(error);
+    return [`${title}: ${sentence(detail || message)}`];
+  });
+  const warnings = (page?.warnings ?? []).map((warning) => `Agents: ${sentence(warning)}`);
   return {
     groups: [
       {
@@ -91,11 +97,7 @@ export function useSearchGroups(text: string): {
         })),
       },
     ].filter((group) => group.hits.length > 0),
-    problems: queries.flatMap(([title, { error }]) => {
-      if (!error || !isCurrent) return [];
-      const { detail, message } = asApiError(error);
-      return [`${title}: ${sentence(detail || message)}`];
-    }),
+    problems: [...errors, ...warnings],
     pending: !isCurrent || queries.some(([, query]) => query.isPending || query.isPlaceholderData),
   };
 }
