@@ -3,11 +3,12 @@ import { useState } from 'react';
 import { refusalOf } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { meQuery } from '../../shared/api/queries/session';
-import type { Rollout } from '../../shared/api/types';
+import type { AnalysisFinding, Rollout } from '../../shared/api/types';
 import { isStoppedByFailures } from '../../shared/lib/rollouts';
 import { Button } from '../../shared/ui/Button';
 import { ErrorNotice } from '../../shared/ui/ErrorNotice';
 import { Menu } from '../../shared/ui/Menu';
+import { AcceptFindingButton } from './AcceptFinding';
 import styles from './Actions.module.css';
 import { ApproveDialog } from './ApproveDialog';
 import {
@@ -20,13 +21,23 @@ import {
 } from './actions';
 import { ConfirmDialog } from './ConfirmDialog';
 
-/** What the person can do now as buttons; the rest in a menu, where each says why not. */
-export function Actions({ rollout }: { rollout: Rollout }) {
+/**
+ * What the person can do now as buttons; the rest in a menu, where each says why not. When a
+ * finding has stopped the rollout, only the answers to it are buttons.
+ */
+export function Actions({
+  rollout,
+  finding,
+}: {
+  rollout: Rollout;
+  finding: AnalysisFinding | undefined;
+}) {
   const me = useQuery(meQuery).data;
   const fleet = rollout.fleetName;
   const [asking, setAsking] = useState<ActionName>();
   const pause = useRolloutAction(rollout, 'pause');
-  const order = isStoppedByFailures(rollout) ? ACTIONS_AFTER_FAILURES : ACTIONS;
+  const stopped = isStoppedByFailures(rollout);
+  const order = stopped || finding ? ACTIONS_AFTER_FAILURES : ACTIONS;
   // Only rollouts with a data flow check have the action.
   const isChecked = rollout.waves.some((wave) => wave.dataFlow);
   const names = order.filter((name) => isChecked || name !== 'accept-volume-drop');
@@ -34,11 +45,17 @@ export function Actions({ rollout }: { rollout: Rollout }) {
     const action = rollout.actions.find((each) => each.action === name);
     return { name, refused: refusalOf(me, PERMISSION, { allowed: false, ...action, fleet }) };
   });
-  const refusals = all.filter(({ refused }) => refused !== undefined);
+  const allowed = all.filter(({ refused }) => refused === undefined);
+  const shown = finding ? allowed.filter(({ name }) => name === 'rollback') : allowed;
+  const others = [...allowed, ...all.filter((each) => !allowed.includes(each))].filter(
+    (each) => !shown.includes(each),
+  );
+  const asksToAccept = finding?.severity === 'pause';
+  const primary = stopped && !asksToAccept ? 'rollback' : 'approve';
   const button = ({ name, refused }: (typeof all)[number]) => (
     <Button
       key={name}
-      variant={name === 'approve' ? 'primary' : 'normal'}
+      variant={name === primary && refused === undefined ? 'primary' : 'normal'}
       refused={refused}
       pending={name === 'pause' && pause.isPending}
       onClick={() => (name === 'pause' ? pause.mutate('') : setAsking(name))}
@@ -50,10 +67,14 @@ export function Actions({ rollout }: { rollout: Rollout }) {
   return (
     <div className={styles.area}>
       <div className={styles.buttons}>
-        {all.filter(({ refused }) => refused === undefined).map(button)}
-        {refusals.length > 0 && (
-          <Menu label="Other actions, currently unavailable" button="Other actions">
-            {() => <div className={styles.refused}>{refusals.map(button)}</div>}
+        {asksToAccept && <AcceptFindingButton rollout={rollout} finding={finding} primary />}
+        {shown.map(button)}
+        {others.length > 0 && (
+          <Menu
+            label={finding ? 'Other actions' : 'Other actions, currently unavailable'}
+            button="Other actions"
+          >
+            {() => <div className={styles.others}>{others.map(button)}</div>}
           </Menu>
         )}
       </div>

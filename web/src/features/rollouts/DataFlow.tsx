@@ -16,10 +16,15 @@ import {
   type FlowComponent,
   OUTCOMES,
 } from './flowCheck';
+import { hostsText, openFindings } from './verdict';
 
-/** The data flow check of every wave that has a result. The latest one and problems are open. */
-export function DataFlowPanel({ rollout }: { rollout: Pick<Rollout, 'waves'> }) {
+/**
+ * The data flow check of every wave that has a result. The latest one and problems are open, unless
+ * the page states the findings of the analysis above.
+ */
+export function DataFlowPanel({ rollout }: { rollout: Pick<Rollout, 'waves' | 'analysis'> }) {
   const waves = checkedWaves(rollout);
+  const isStated = openFindings(rollout).length > 0;
   if (waves.length === 0) return null;
   return (
     <Panel title="Data flow" note="each wave's agents before and after the change">
@@ -28,7 +33,8 @@ export function DataFlowPanel({ rollout }: { rollout: Pick<Rollout, 'waves'> }) 
           <WaveResult
             key={wave.index}
             wave={wave}
-            open={wave === waves.at(-1) || wave.dataFlow.state !== 'passed'}
+            open={!isStated && (wave === waves.at(-1) || wave.dataFlow.state !== 'passed')}
+            brief={isStated}
           />
         ))}
       </div>
@@ -42,7 +48,15 @@ export function DataFlowOfLastWave({ rollout }: { rollout: Pick<Rollout, 'waves'
   return wave ? <WaveResult wave={wave} open /> : null;
 }
 
-function WaveResult({ wave, open }: { wave: CheckedWave; open: boolean }) {
+function WaveResult({
+  wave,
+  open,
+  brief = false,
+}: {
+  wave: CheckedWave;
+  open: boolean;
+  brief?: boolean;
+}) {
   const { dataFlow } = wave;
   const name = waveLabel(wave);
   return (
@@ -50,8 +64,12 @@ function WaveResult({ wave, open }: { wave: CheckedWave; open: boolean }) {
       <summary>
         <span className={styles.head}>
           <strong>Wave {name}</strong>
-          <Status status={FLOW_STATES[dataFlow.state]} />
-          <span className={styles.muted}>{sentence(dataFlow.text)}</span>
+          {!brief && (
+            <>
+              <Status status={FLOW_STATES[dataFlow.state]} />
+              <span className={styles.muted}>{sentence(dataFlow.text)}</span>
+            </>
+          )}
         </span>
       </summary>
       <ul className={styles.findings}>
@@ -66,10 +84,9 @@ function WaveResult({ wave, open }: { wave: CheckedWave; open: boolean }) {
                 }}
               />
               <span>{text}</span>
-              <span className={styles.muted}>
-                {hosts.join(', ')}
-                {hosts.length > 0 && agents > hosts.length && ` and ${agents - hosts.length} more`}
-              </span>
+              {hosts.length > 0 && (
+                <span className={styles.muted}>{hostsText({ hosts, agents })}</span>
+              )}
             </li>
           ))}
       </ul>

@@ -1,13 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useParams, useSearchParams } from 'react-router';
-import { useRefusal } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { evidenceUrl, rolloutQuery } from '../../shared/api/queries/rollouts';
 import type { Rollout } from '../../shared/api/types';
 import { RolloutPipelines } from '../../shared/flow/PagePipelines';
 import { EXECUTORS } from '../../shared/lib/executors';
 import { plural } from '../../shared/lib/numbers';
-import { headlineOf, listedStatus, rolloutTitle } from '../../shared/lib/rollouts';
+import { listedStatus, rolloutTitle } from '../../shared/lib/rollouts';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
 import { CommitLink } from '../../shared/ui/CommitLink';
 import { EmptyState } from '../../shared/ui/EmptyState';
@@ -19,20 +18,18 @@ import { PinBanner } from '../../shared/ui/PinBanner';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { RelaysPanel } from '../../shared/ui/RelaysPanel';
 import { RevertButton } from '../../shared/ui/RevertDialog';
-import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
-import { AcceptFindings } from './AcceptFindings';
-import { Actions } from './Actions';
-import { PERMISSION } from './actions';
 import { Changes } from './Changes';
 import { DataFlowPanel } from './DataFlow';
 import { EndOfRollout } from './EndOfRollout';
-import { HeadlinePanel } from './HeadlinePanel';
+import { FindingsPanel } from './FindingsPanel';
 import { PolicyPanel } from './PolicyPanel';
 import styles from './RolloutPage.module.css';
 import { TargetsPanel } from './TargetsPanel';
 import { TimelinePanel } from './TimelinePanel';
+import { VerdictPanel } from './VerdictPanel';
+import { leadingFinding } from './verdict';
 import { WaveStepper } from './WaveStepper';
 
 export default function RolloutPage() {
@@ -66,11 +63,9 @@ function View({ rollout }: { rollout: Rollout }) {
   const [search] = useSearchParams();
   const wave = search.get('wave');
   const { counts, causedBy } = rollout;
-  const mayApprove =
-    useRefusal(PERMISSION, {
-      allowed: rollout.actions.some((each) => each.action === 'approve' && each.allowed),
-      fleet: rollout.fleetName,
-    }) === undefined;
+  // A finding that leads the page is stated there only; the panels below keep their details closed.
+  const hasVerdict = leadingFinding(rollout) !== undefined;
+  const offersRevert = hasVerdict && rollout.status === 'completed';
   return (
     <>
       <PageHeader
@@ -101,7 +96,7 @@ function View({ rollout }: { rollout: Rollout }) {
         }
         actions={
           <>
-            {rollout.finishedAt && rollout.previousRevision && (
+            {rollout.finishedAt && rollout.previousRevision && !offersRevert && (
               <RevertButton fleet={rollout.fleetName} to={rollout.previousRevision} />
             )}
             <a
@@ -116,19 +111,9 @@ function View({ rollout }: { rollout: Rollout }) {
         }
       />
       {rollout.kind === 'config' && <PinBanner fleet={rollout.fleetName} />}
-      <HeadlinePanel
-        headline={{
-          ...headlineOf(rollout),
-          ...(mayApprove && { detail: 'Awaiting your approval' }),
-        }}
-      >
-        <AcceptFindings rollout={rollout} />
-        <Actions rollout={rollout} />
-        {(rollout.status === 'paused' || rollout.status === 'failed') && (
-          <RunbookLink name="release" />
-        )}
-      </HeadlinePanel>
+      <VerdictPanel rollout={rollout} />
       <div className={styles.stack}>
+        <FindingsPanel rollout={rollout} />
         {rollout.warnings && (
           <Panel title="Warnings" note="in this revision">
             <IssueList issues={rollout.warnings} revision={rollout.gitCommit} />
@@ -159,7 +144,7 @@ function View({ rollout }: { rollout: Rollout }) {
             <TargetsPanel rollout={rollout} />
           </div>
           <div className={styles.stack}>
-            <TimelinePanel rollout={rollout} />
+            <TimelinePanel rollout={rollout} collapsed={hasVerdict} />
             {rollout.executor === 'updater' && (
               <RelaysPanel fleet={rollout.fleetName} version={rollout.toRef} />
             )}

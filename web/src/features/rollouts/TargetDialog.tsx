@@ -55,7 +55,7 @@ function Target({ target }: { target: RolloutTarget }) {
   return (
     <div className={styles.target}>
       <p className={styles.head}>
-        <Status status={targetStatus(target.status)} variant="pill" />
+        <Status status={targetStatus(target.status, target.waiting)} variant="pill" />
         {target.attempts > 1 && <span>attempt {target.attempts}</span>}
         <Link to={`/agents/${target.agentId}`}>Open the agent</Link>
       </p>

@@ -131,8 +131,8 @@ export function reasonOf(target: RolloutTarget): string {
       ? 'Was sent the change before the rollout ended'
       : 'Never received the change';
   }
-  // The error begins with a component's name, which keeps its case.
-  if (target.reason === 'data_flow') return target.lastError ?? '';
+  // The findings above and the target's dialog have the error.
+  if (target.reason === 'data_flow') return 'Data flow check';
   if (target.reason === 'unproven') return 'Data flow unproven';
   return sentence(target.waiting?.text ?? target.progress?.error ?? target.lastError ?? '');
 }
@@ -147,7 +147,7 @@ function Row({ target, wave, to }: { target: RolloutTarget; wave: string; to: st
         </Link>
       </th>
       <td className={styles.status}>
-        <Status status={targetStatus(target.status)} variant="quiet" />
+        <Status status={targetStatus(target.status, target.waiting)} variant="quiet" />
       </td>
       <td className={styles.reason}>
         {reasonOf(target)}

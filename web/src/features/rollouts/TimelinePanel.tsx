@@ -14,7 +14,8 @@ import { Time } from '../../shared/ui/Time';
 import { Lanes } from './Lanes';
 import styles from './TimelinePanel.module.css';
 
-export function TimelinePanel({ rollout }: { rollout: Rollout }) {
+/** @param collapsed whether the events are hidden at first, because they repeat the verdict */
+export function TimelinePanel({ rollout, collapsed }: { rollout: Rollout; collapsed: boolean }) {
   const events = useQuery(rolloutTimelineQuery(rollout.id));
   return (
     <Panel title="Timeline" note="newest first" flush>
@@ -24,13 +25,16 @@ export function TimelinePanel({ rollout }: { rollout: Rollout }) {
           items.length === 0 ? (
             <EmptyState icon="progress" title="No events yet" />
           ) : (
-            <ScrollArea label="Rollout events" className={styles.area}>
-              <ol className={styles.events}>
-                {items.map((event) => (
-                  <Event key={event.id} event={event} />
-                ))}
-              </ol>
-            </ScrollArea>
+            <details open={!collapsed}>
+              <summary className={styles.summary}>Events</summary>
+              <ScrollArea label="Rollout events" className={styles.area}>
+                <ol className={styles.events}>
+                  {items.map((event) => (
+                    <Event key={event.id} event={event} />
+                  ))}
+                </ol>
+              </ScrollArea>
+            </details>
           )
         }
       </QueryState>

@@ -53,7 +53,7 @@ export function WaveStepper({
             <Failures wave={wave} />
           </p>
           <Gate wave={wave} />
-          {wave.dataFlow && wave.dataFlow.state !== 'pending' && (
+          {wave.dataFlow && wave.dataFlow.state !== 'pending' && !isStoppedByDataFlow(wave) && (
             <Status status={FLOW_STATES[wave.dataFlow.state]} variant="quiet" />
           )}
           {wave.checks && <WaveChecks wave={wave.name} checks={wave.checks} />}
@@ -61,6 +61,11 @@ export function WaveStepper({
       ))}
     </ol>
   );
+}
+
+/** The wave's status says so already. */
+function isStoppedByDataFlow({ status, dataFlow }: RolloutWave): boolean {
+  return status === 'failed' && dataFlow?.state === 'failed';
 }
 
 function Failures({ wave: { threshold, counts } }: { wave: RolloutWave }) {

@@ -69,6 +69,7 @@ export type ReleaseSource = Schemas['ReleaseSource'];
 export type ReleaseSummary = Schemas['ReleaseSummary'];
 export type ChannelInfo = Schemas['ChannelInfo'];
 export type RevertPlan = Schemas['RevertPlan'];
+export type AnalysisFinding = Schemas['AnalysisFinding'];
 export type Rollout = Schemas['Rollout'];
 export type RolloutAction = Schemas['RolloutAction'];
 export type RolloutChange = Schemas['RolloutChange'];

@@ -28,19 +28,27 @@ type DataFlowRules = {
   maxVolumeDropPercent: number;
   failOnStalledQueue: boolean;
   failOnMissingReports: boolean;
+  /** These three are absent at their defaults. */
+  maxIncreaseFactor?: number;
+  pauseOnNewWarnings?: boolean;
+  onInconclusive?: 'continue' | 'pause';
 };
 
 /** The server sends the rules only if they differ from the defaults. */
 function dataFlowFacts(rules: DataFlowRules | undefined): PolicyFacts['facts'] {
   if (!rules) return [];
+  const factor = rules.maxIncreaseFactor;
   const allowed = [
     `${rules.maxFailedPercent}% failed`,
     `${rules.maxRefusedPercent}% refused`,
     `${rules.maxVolumeDropPercent}% less volume`,
+    factor !== undefined && (factor === 0 ? 'any increase' : `a ${factor}× increase`),
+    rules.pauseOnNewWarnings === false && 'new warnings',
     !rules.failOnStalledQueue && 'a stalled queue',
     !rules.failOnMissingReports && 'missing reports',
   ].filter(Boolean);
-  return [['Data flow check', rules.enabled ? `allows ${allowed.join(', ')}` : 'off']];
+  const unproven = rules.onInconclusive === 'pause' ? '; pauses if inconclusive' : '';
+  return [['Data flow check', rules.enabled ? `allows ${allowed.join(', ')}${unproven}` : 'off']];
 }
 
 export function policyFacts(policy: Rollout['policy']): PolicyFacts {
@@ -64,6 +72,9 @@ export function policyFacts(policy: Rollout['policy']): PolicyFacts {
       ['Offline agents', `skipped after ${duration(policy.offlineGracePeriod)}`],
       ['Stops at', limits.length > 0 ? `${limits.join(' or ')} in a wave` : 'no failure limit'],
       ['On failure', text(policy.onFailure) === 'rollback' ? 'rolls back' : 'pauses'],
+      ...(policy.rollbackFailedAgents
+        ? [['Failed agents', 'get their previous configuration at once'] as [string, string]]
+        : []),
       ...dataFlowFacts(policy.dataFlow as DataFlowRules | undefined),
       ...(policy.differentPerson ||
       (policy.approval as { differentPerson?: boolean } | undefined)?.differentPerson

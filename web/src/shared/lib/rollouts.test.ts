@@ -117,3 +117,11 @@ it('titles a rollout by the subject of its commit, its revision or its version',
   expect(title({})).toBe('Revision a1b2c3d');
   expect(title({ kind: 'version', toRef: '0.149.0-rc.1' })).toBe('Version 0.149.0-rc.1');
 });
+
+it('lists a completed rollout with a regression as needing a person', () => {
+  const { waves, ...rest } = rolloutOf('windows-hosts');
+  const rollout = { ...rest, waveCount: waves.length, regression: 'otlp: logs stopped (on web-1)' };
+  expect(listedStatus(rollout)).toEqual({ tone: 'failed', word: 'Regression' });
+  expect(headlineOf(rollout).text).toBe('Regression: otlp: logs stopped (on web-1)');
+  expect(needsPerson(rollout)).toBe(true);
+});

@@ -68,7 +68,8 @@ export function waveStatus(
   }
 }
 
-export function targetStatus(status: RolloutTarget['status']): StatusWord {
+/** A target soaks during its bake time; after that it stays `verifying` until a check judges it. */
+export function targetStatus(status: RolloutTarget['status'], waiting?: Waiting): StatusWord {
   switch (status) {
     case 'pending':
       return { tone: 'unknown', word: 'Pending' };
@@ -77,7 +78,7 @@ export function targetStatus(status: RolloutTarget['status']): StatusWord {
     case 'in_progress':
       return { tone: 'progressing', word: 'In progress' };
     case 'verifying':
-      return { tone: 'progressing', word: 'Soaking' };
+      return { tone: 'progressing', word: waiting?.code === 'check' ? 'Verifying' : 'Soaking' };
     case 'succeeded':
       return { tone: 'ok', word: 'Succeeded' };
     case 'failed':
@@ -207,6 +208,8 @@ export type Headline = {
   toMerge?: boolean;
   /** How many agents succeeded, failed and were skipped. */
   results?: string | undefined;
+  /** What the checks say of the change so far. */
+  verdict?: string;
   /** The most common error of its agents. */
   error?: string | undefined;
 };
@@ -230,7 +233,7 @@ function resultsText({ counts, failures }: RolloutSummary | Rollout): string {
 
 function nextStep({ kind }: RolloutSummary | Rollout): string {
   const fix = kind === 'config' ? 'commit a fix' : 'choose another version';
-  return `Next: ${fix}, which replaces this rollout, or roll back. If the fault is on the hosts, repair them and retry. Resume continues in spite of the failures.`;
+  return `Next: ${fix}, which replaces this rollout, or roll back. If the fault is on the hosts, repair them and retry.`;
 }
 
 /** Where a rollout stands in one sentence: why it waits in the words of the server, or how far it is. */
@@ -259,6 +262,9 @@ function stateOf(rollout: RolloutSummary | Rollout): Headline {
       ...(waiting.code === 'merge' && { toMerge: true }),
     };
   }
+  if ('regression' in rollout && rollout.regression) {
+    return { tone: 'failed', text: `Regression: ${rollout.regression}`, since: rollout.finishedAt };
+  }
   const { tone, word } = rolloutStatus(status);
   if (rollout.finishedAt) {
     const result = `${word}: ${counts.succeeded} of ${plural(counts.total, 'agent')} succeeded`;
@@ -286,9 +292,16 @@ function stateOf(rollout: RolloutSummary | Rollout): Headline {
   };
 }
 
+function hasRegression(rollout: RolloutSummary | Rollout): boolean {
+  return 'waves' in rollout
+    ? (rollout.analysis?.findings ?? []).some(({ severity }) => severity === 'regression')
+    : rollout.regression !== undefined;
+}
+
 /** The status as shown. To the server a rollout that waits for a merge is running. */
 export function listedStatus(rollout: RolloutSummary | Rollout): StatusWord {
   const { status, waiting } = rollout;
+  if (hasRegression(rollout)) return { tone: 'failed', word: 'Regression' };
   if (status === 'paused' && isStoppedByFailures(rollout))
     return { tone: 'failed', word: 'Paused' };
   return waiting?.code === 'merge'
@@ -296,11 +309,12 @@ export function listedStatus(rollout: RolloutSummary | Rollout): StatusWord {
     : rolloutStatus(status);
 }
 
-/** Whether a person has to do something before it goes on. */
+/** Whether a person has to do something before it goes on, or about its regression. */
 export function needsPerson(rollout: RolloutSummary): boolean {
   return (
     ['waiting_approval', 'paused', 'failed'].includes(rollout.status) ||
-    rollout.waiting?.code === 'merge'
+    rollout.waiting?.code === 'merge' ||
+    hasRegression(rollout)
   );
 }
 

@@ -19,12 +19,24 @@ import { QueryState, Skeleton } from './QueryState';
 import styles from './Revert.module.css';
 
 /** Opens the revert of a fleet; `to` preselects a revision. */
-export function RevertButton({ fleet, to }: { fleet: string; to?: string | undefined }) {
+export function RevertButton({
+  fleet,
+  to,
+  primary = false,
+}: {
+  fleet: string;
+  to?: string | undefined;
+  primary?: boolean;
+}) {
   const [open, setOpen] = useState(false);
   const refused = useRefusal('rollouts:operate', { allowed: true, fleet });
   return (
     <>
-      <Button refused={refused} onClick={() => setOpen(true)}>
+      <Button
+        variant={primary ? 'primary' : 'normal'}
+        refused={refused}
+        onClick={() => setOpen(true)}
+      >
         Revert…
       </Button>
       {open && <RevertDialog fleet={fleet} initial={to} onClose={() => setOpen(false)} />}

@@ -1,30 +1,33 @@
 import { useState } from 'react';
 import { useRefusal } from '../../shared/api/permissions';
-import type { Rollout } from '../../shared/api/types';
+import type { AnalysisFinding, Rollout } from '../../shared/api/types';
 import { Button } from '../../shared/ui/Button';
 import { FormDialog, ReasonField } from '../../shared/ui/FormDialog';
 import { PERMISSION, useAcceptFinding } from './actions';
 
-type Finding = NonNullable<Rollout['analysis']>['findings'][number];
-
-/** The open findings that may be intended. An operator accepts each one separately. */
-export function AcceptFindings({ rollout }: { rollout: Rollout }) {
-  const [asking, setAsking] = useState<Finding>();
+/** Accepts one finding that may be intended. The rollout's other findings stay open. */
+export function AcceptFindingButton({
+  rollout,
+  finding,
+  primary = false,
+}: {
+  rollout: Rollout;
+  finding: AnalysisFinding;
+  primary?: boolean;
+}) {
+  // The dialog keeps the finding that the operator chose, even if another one takes its place.
+  const [asking, setAsking] = useState<AnalysisFinding>();
   const action = rollout.actions.find((each) => each.action === 'accept-finding');
   const refused = useRefusal(PERMISSION, { allowed: false, ...action, fleet: rollout.fleetName });
-  const open = (rollout.analysis?.findings ?? []).filter(
-    (finding) => finding.severity === 'pause' && !finding.acceptedAt,
-  );
   return (
     <>
-      {open.map((finding) => (
-        <p key={finding.id}>
-          {finding.text}{' '}
-          <Button refused={refused} onClick={() => setAsking(finding)}>
-            Accept…
-          </Button>
-        </p>
-      ))}
+      <Button
+        variant={primary ? 'primary' : 'normal'}
+        refused={refused}
+        onClick={() => setAsking(finding)}
+      >
+        Accept finding…
+      </Button>
       {asking && (
         <AcceptDialog id={rollout.id} finding={asking} onClose={() => setAsking(undefined)} />
       )}
@@ -38,7 +41,7 @@ function AcceptDialog({
   onClose,
 }: {
   id: string;
-  finding: Finding;
+  finding: AnalysisFinding;
   onClose: () => void;
 }) {
   const [reason, setReason] = useState('');

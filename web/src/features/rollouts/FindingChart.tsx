@@ -1,0 +1,86 @@
+import type { AnalysisFinding } from '../../shared/api/types';
+import { usePreferences } from '../../shared/lib/preferences';
+import { absoluteText } from '../../shared/lib/time';
+import { ScrollArea } from '../../shared/ui/ScrollArea';
+import { AbsoluteTime } from '../../shared/ui/Time';
+import table from '../../shared/ui/table.module.css';
+import styles from './FindingChart.module.css';
+import { findingPlot, valueText } from './findingPlot';
+
+/** The first host of a finding against the agents without the change. Absent without figures. */
+export function FindingChart({ finding }: { finding: AnalysisFinding }) {
+  const { zone } = usePreferences();
+  const { series, unit, hosts } = finding;
+  const last = series.at(-1);
+  if (!last) return null;
+  const plot = findingPlot(finding);
+  const control = series.findLast((point) => point.control !== undefined)?.control;
+  const changedText = `${hosts[0] ?? 'Changed host'}: ${valueText(last.changed, unit)}`;
+  const controlText =
+    control === undefined
+      ? 'No unchanged agent to compare with'
+      : `Unchanged agents: ${valueText(control, unit)}`;
+  const clock = (at: number) => absoluteText(at, zone).slice(11, 19);
+  return (
+    <div className={styles.chart} data-severity={finding.severity}>
+      <p className={styles.legend}>
+        <span data-line="changed">{changedText}</span>
+        <span data-line={control === undefined ? undefined : 'control'}>{controlText}</span>
+        {plot.changeX !== undefined && <span data-line="period">With the change</span>}
+      </p>
+      <div className={styles.plot}>
+        <div className={styles.scale} aria-hidden="true">
+          <span>{plot.max > 0 && valueText(plot.max, unit)}</span>
+          <span>0</span>
+        </div>
+        <svg
+          viewBox="0 0 100 100"
+          preserveAspectRatio="none"
+          role="img"
+          aria-label={`Canary against control. ${changedText}. ${controlText}`}
+        >
+          {plot.changeX !== undefined && (
+            <rect x={plot.changeX} width={100 - plot.changeX} height="100" />
+          )}
+          <path className={styles.changed} d={plot.changed} />
+          <path className={styles.control} d={plot.control} />
+        </svg>
+        <div className={styles.times} aria-hidden="true">
+          <span>{clock(plot.from)}</span>
+          <span>{clock(plot.to)}</span>
+        </div>
+      </div>
+      <Values finding={finding} />
+    </div>
+  );
+}
+
+function Values({ finding: { id, series, unit, hosts } }: { finding: AnalysisFinding }) {
+  return (
+    <details>
+      <summary>Values</summary>
+      <ScrollArea label={`Values of ${id}`} className={styles.values}>
+        <table className={table.table}>
+          <thead>
+            <tr>
+              <th scope="col">Time</th>
+              <th scope="col">{hosts[0] ?? 'Changed host'}</th>
+              <th scope="col">Unchanged agents</th>
+            </tr>
+          </thead>
+          <tbody>
+            {series.toReversed().map(({ at, changed, control }) => (
+              <tr key={at}>
+                <td>
+                  <AbsoluteTime at={at} />
+                </td>
+                <td>{valueText(changed, unit)}</td>
+                <td>{control === undefined ? '–' : valueText(control, unit)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </ScrollArea>
+    </details>
+  );
+}

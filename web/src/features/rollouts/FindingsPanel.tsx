@@ -1,0 +1,92 @@
+import type { AnalysisFinding, Rollout } from '../../shared/api/types';
+import { waveLabel } from '../../shared/lib/rollouts';
+import type { StatusWord } from '../../shared/lib/status';
+import { Panel } from '../../shared/ui/Panel';
+import { Status } from '../../shared/ui/Status';
+import { Time } from '../../shared/ui/Time';
+import { AcceptFindingButton } from './AcceptFinding';
+import { FindingChart } from './FindingChart';
+import styles from './FindingsPanel.module.css';
+import { findingText, hostsText, leadingFinding } from './verdict';
+
+const SEVERITIES: Record<AnalysisFinding['severity'], StatusWord> = {
+  fail: { tone: 'failed', word: 'Failure' },
+  pause: { tone: 'attention', word: 'May be intended' },
+  regression: { tone: 'failed', word: 'Regression' },
+};
+
+type Props = { rollout: Rollout; finding: AnalysisFinding };
+
+/** What the headline leaves out: further findings, accepted ones, and what is unproven. */
+export function FindingsPanel({ rollout }: { rollout: Rollout }) {
+  const leading = leadingFinding(rollout);
+  const findings = (rollout.analysis?.findings ?? []).filter((each) => each !== leading);
+  // While agents are being changed, a part may only be waiting for its first report.
+  const unproven = rollout.analysis?.result === 'pending' ? [] : (rollout.analysis?.unproven ?? []);
+  if (findings.length + unproven.length === 0) return null;
+  return (
+    <Panel title={leading ? 'Other findings' : 'Findings'} flush>
+      <ul className={styles.findings}>
+        {findings.map((finding) =>
+          finding.acceptedAt ? (
+            <li key={`accepted ${finding.id}`} className={styles.accepted}>
+              <p>
+                Accepted by {finding.acceptedByName ?? finding.acceptedBy}{' '}
+                <Time at={finding.acceptedAt} />: {finding.text}
+              </p>
+            </li>
+          ) : (
+            <OpenFinding
+              key={`${finding.wave} ${finding.id}`}
+              rollout={rollout}
+              finding={finding}
+            />
+          ),
+        )}
+        {unproven.length > 0 && (
+          <li>
+            <div className={styles.text}>
+              <Status status={{ tone: 'unknown', word: 'Unproven' }} />
+              {unproven.map((part) => (
+                <p key={part}>{part}</p>
+              ))}
+            </div>
+          </li>
+        )}
+      </ul>
+    </Panel>
+  );
+}
+
+function OpenFinding({ rollout, finding }: Props) {
+  return (
+    <li>
+      <div className={styles.text}>
+        <Status status={SEVERITIES[finding.severity]} />
+        <strong>{findingText(finding)}</strong>
+        <FindingExtent rollout={rollout} finding={finding} />
+        {finding.severity === 'pause' && !rollout.finishedAt && (
+          <AcceptFindingButton rollout={rollout} finding={finding} />
+        )}
+      </div>
+      <FindingChart finding={finding} />
+    </li>
+  );
+}
+
+/** Where and since when. The hosts of failing senders are in another fleet, so in no wave. */
+export function FindingExtent({ rollout, finding }: Props) {
+  const wave = finding.code === 'senders_failing' ? undefined : rollout.waves[finding.wave];
+  return (
+    <p>
+      First seen <Time at={finding.since} />
+      {finding.hosts.length > 0 && (
+        <>
+          {' on '}
+          <strong>{hostsText(finding)}</strong>
+          {wave && ` in wave ${waveLabel(wave)}`}
+        </>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,153 @@
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { startApi } from '../../../test-support/api';
+import { usableButton } from '../../../test-support/buttons';
+import { renderPage } from '../../../test-support/render';
+import { get } from '../../shared/api/client';
+import { rememberCsrfToken } from '../../shared/api/session';
+import type { AnalysisFinding, Rollout } from '../../shared/api/types';
+import { FindingsPanel } from './FindingsPanel';
+import { VerdictPanel } from './VerdictPanel';
+
+const PAUSED = '0199d3a0-0000-7000-8000-000000000003';
+const COMPLETED = '0199d3a0-0000-7000-8000-000000000004';
+const AT = '2026-11-30T14:00:00Z';
+
+const LOSS: AnalysisFinding = {
+  id: 'exports_fail:exporter:otlp:logs',
+  code: 'exports_fail',
+  severity: 'fail',
+  text: 'otlp: 100 % of logs dropped, <b>HTTP 401</b>',
+  component: 'otlp',
+  wave: 0,
+  since: AT,
+  agents: 3,
+  hosts: ['web-1', 'web-2'],
+  unit: 'percent',
+  changedAt: AT,
+  series: [
+    { at: AT, changed: 0, control: 0 },
+    { at: '2026-11-30T14:01:00Z', changed: 100, control: 0 },
+  ],
+};
+
+function fall(receiver: string): AnalysisFinding {
+  return {
+    ...LOSS,
+    id: `volume_fell:receiver:${receiver}:logs`,
+    code: 'volume_fell',
+    severity: 'pause',
+    component: receiver,
+    text: `${receiver}: logs fell`,
+    unit: 'items_per_second',
+    series: [{ at: AT, changed: 10 }],
+  };
+}
+
+function analysis(findings: AnalysisFinding[]): NonNullable<Rollout['analysis']> {
+  return { result: 'failed', text: '', checks: [], findings, unproven: [] };
+}
+
+/** A rollout of the fake API, with other fields. */
+async function show(id: string, change: (rollout: Rollout) => Partial<Rollout>) {
+  const api = await startApi();
+  rememberCsrfToken((await get('/auth/me')).csrfToken);
+  const stored = await get('/rollouts/{id}', { path: { id } });
+  const rollout = { ...stored, ...change(stored) };
+  renderPage(
+    <>
+      <VerdictPanel rollout={rollout} />
+      <FindingsPanel rollout={rollout} />
+    </>,
+    '/',
+    '/',
+  );
+  return { api, state: await screen.findByRole('region', { name: 'State' }) };
+}
+
+function stopped({ waves }: Rollout, failedAgents: number): Partial<Rollout> {
+  return {
+    waves: waves.map((wave) => (wave.index === 0 ? { ...wave, status: 'failed' } : wave)),
+    failures: { agents: failedAgents, mostCommonError: LOSS.text },
+    analysis: analysis([LOSS]),
+  };
+}
+
+const primaryButtons = () =>
+  [...document.querySelectorAll('button[class*="primary"]')].map((each) => each.textContent);
+
+it('states a loss once, with its hosts, a chart and one primary action', async () => {
+  const { state } = await show(PAUSED, (rollout) => ({
+    ...stopped(rollout, 3),
+    stillChanged: { agents: 4, failedAgents: 3, hosts: ['web-1', 'web-2', 'web-3', 'web-4'] },
+  }));
+  await usableButton('Roll back');
+  expect(document.body.textContent?.split(LOSS.text)).toHaveLength(2);
+  expect(state.textContent).toContain('on web-1, web-2 and 1 more in wave 1 ("canary")');
+  screen.getByText('4 agents still have the change (3 failed): web-1, web-2, web-3 and 1 more');
+  screen.getByRole('img', { name: 'Canary against control. web-1: 100%. Unchanged agents: 0%' });
+  expect(primaryButtons()).toEqual(['Roll back']);
+  expect(screen.queryByText('Accept finding…')).toBeNull();
+});
+
+it('keeps the most common error when more agents failed than the findings explain', async () => {
+  const { state } = await show(PAUSED, (rollout) => ({
+    ...stopped(rollout, 9),
+    stillChanged: { agents: 0, failedAgents: 0, hosts: [] },
+  }));
+  expect(state.textContent).toContain('Most common error');
+  screen.getByText('No agent has the change now.');
+});
+
+it('accepts only the finding whose button was pressed', async () => {
+  const accepted = { ...fall('journald'), acceptedBy: 'user:1', acceptedByName: 'admin' };
+  const { api } = await show(PAUSED, ({ waves, actions }) => ({
+    actions: [
+      {
+        action: 'accept-finding',
+        allowed: true,
+        needsReason: false,
+        permission: 'rollouts:operate',
+      },
+      ...actions,
+    ],
+    waves: waves.map((wave) => ({ ...wave, status: 'running' })),
+    analysis: analysis([fall('otlp'), fall('file_log'), { ...accepted, acceptedAt: AT }]),
+  }));
+  await usableButton('Roll back');
+  expect(primaryButtons()).toEqual(['Accept finding…']);
+  const others = within(screen.getByRole('region', { name: 'Other findings' }));
+  others.getByText(/^Accepted by admin.*journald: logs fell$/);
+  others.getByRole('img', { name: /web-1: 10\/s\. No unchanged agent to compare with$/ });
+  fireEvent.click(others.getByRole('button', { name: 'Accept finding…' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Accept finding' }));
+  await waitFor(() => expect(api.bodies).toEqual([{ finding: fall('file_log').id, reason: '' }]));
+});
+
+it('leads with the state while the policy tolerates a failure', async () => {
+  const { state } = await show(COMPLETED, () => ({ analysis: analysis([LOSS]) }));
+  expect(state.textContent).toMatch(/^Completed/);
+  within(screen.getByRole('region', { name: 'Findings' })).getByText(LOSS.text);
+});
+
+it('does not show a rollout as good when it left a part unproven', async () => {
+  const text = 'the checks found no fault, but 1 part of the change is unproven';
+  const { state } = await show(COMPLETED, () => ({
+    analysis: { ...analysis([]), result: 'inconclusive', text, unproven: ['otlp had no traces'] },
+  }));
+  expect(state.getAttribute('data-tone')).toBe('unknown');
+  within(state).getByText(/^The checks found no fault/);
+  screen.getByText('otlp had no traces');
+});
+
+it('names the commit before a regression and offers to revert it', async () => {
+  const { state } = await show(COMPLETED, () => ({
+    kind: 'config',
+    causedBy: { sha: 'a1b2c3d'.padEnd(40, '0'), subject: 'Rotate the key', author: 'ops' },
+    analysis: analysis([{ ...LOSS, severity: 'regression' }]),
+  }));
+  await usableButton('Revert…');
+  expect(state.getAttribute('data-tone')).toBe('failed');
+  expect(state.textContent).toMatch(/Regression after commit a1b2c3d.*“Rotate the key”/);
+  expect(primaryButtons()).toEqual(['Revert…']);
+});

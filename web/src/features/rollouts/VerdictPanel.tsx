@@ -1,0 +1,66 @@
+import { Link } from 'react-router';
+import { useRefusal } from '../../shared/api/permissions';
+import type { Rollout } from '../../shared/api/types';
+import { CommitLink } from '../../shared/ui/CommitLink';
+import { RevertButton } from '../../shared/ui/RevertDialog';
+import { RunbookLink } from '../../shared/ui/RunbookLink';
+import { Time } from '../../shared/ui/Time';
+import { Actions } from './Actions';
+import { PERMISSION } from './actions';
+import { FindingChart } from './FindingChart';
+import { FindingExtent } from './FindingsPanel';
+import { HeadlinePanel } from './HeadlinePanel';
+import { leadingFinding, stillChangedText, verdictHeadline } from './verdict';
+
+/** The top of the page: what broke, where and since when, or else the state; then what to do. */
+export function VerdictPanel({ rollout }: { rollout: Rollout }) {
+  const { status, stillChanged, fleetName: fleet } = rollout;
+  const finding = leadingFinding(rollout);
+  const isRegression = finding?.severity === 'regression';
+  const allowed = rollout.actions.some((each) => each.action === 'approve' && each.allowed);
+  const mayApprove = useRefusal(PERMISSION, { allowed, fleet }) === undefined;
+  return (
+    <HeadlinePanel
+      headline={{
+        ...verdictHeadline(rollout),
+        ...(mayApprove && { detail: 'Awaiting your approval' }),
+      }}
+      facts={
+        <>
+          {finding && <FindingExtent rollout={rollout} finding={finding} />}
+          {isRegression && <PrecedingChange rollout={rollout} />}
+          {stillChanged && <p>{stillChangedText(stillChanged)}</p>}
+        </>
+      }
+      chart={finding && finding.series.length > 0 && <FindingChart finding={finding} />}
+    >
+      {isRegression ? <Undo rollout={rollout} /> : <Actions rollout={rollout} finding={finding} />}
+      {(status === 'paused' || status === 'failed') && <RunbookLink name="release" />}
+    </HeadlinePanel>
+  );
+}
+
+function PrecedingChange({ rollout: { causedBy, finishedAt } }: { rollout: Rollout }) {
+  return (
+    <p>
+      Regression after{' '}
+      {causedBy ? (
+        <>
+          commit <CommitLink sha={causedBy.sha} />
+          {causedBy.subject && ` “${causedBy.subject}”`}, whose rollout
+        </>
+      ) : (
+        'this rollout, which'
+      )}{' '}
+      completed <Time at={finishedAt} />
+    </p>
+  );
+}
+
+function Undo({ rollout }: { rollout: Rollout }) {
+  const { kind, purpose, fleetName, previousRevision } = rollout;
+  if (kind === 'config' && purpose !== 'restart') {
+    return <RevertButton fleet={fleetName} to={previousRevision} primary />;
+  }
+  return <Link to={`/fleets/${encodeURIComponent(fleetName)}`}>Open the fleet</Link>;
+}

@@ -1,0 +1,80 @@
+import type { AnalysisFinding, Rollout } from '../../shared/api/types';
+import { plural } from '../../shared/lib/numbers';
+import { type Headline, headlineOf, isStoppedByFailures } from '../../shared/lib/rollouts';
+import { sentence } from '../../shared/lib/sentence';
+
+/** The most severe first. */
+export function openFindings({ analysis }: Pick<Rollout, 'analysis'>): AnalysisFinding[] {
+  return (analysis?.findings ?? []).filter((finding) => !finding.acceptedAt);
+}
+
+/**
+ * The finding that the page leads with: the reason why the rollout has stopped, or its regression.
+ * A failure that the policy tolerates does not lead.
+ */
+export function leadingFinding(rollout: Rollout): AnalysisFinding | undefined {
+  const leads: Record<AnalysisFinding['severity'], boolean> = {
+    fail: isStoppedByFailures(rollout),
+    pause: rollout.status === 'paused',
+    regression: rollout.status === 'completed',
+  };
+  return openFindings(rollout).find(({ severity }) => leads[severity]);
+}
+
+/** The name of a component keeps its case. */
+export function findingText({ component, text }: AnalysisFinding): string {
+  return component && text.startsWith(component) ? text : sentence(text);
+}
+
+/** `web-1, web-2 and 3 more`. */
+export function hostsText({ hosts, agents }: { hosts: readonly string[]; agents: number }): string {
+  if (hosts.length === 0) return plural(agents, 'agent');
+  return hosts.join(', ') + (agents > hosts.length ? ` and ${agents - hosts.length} more` : '');
+}
+
+/** Which agents a stopped rollout has left with the change. */
+export function stillChangedText(changed: NonNullable<Rollout['stillChanged']>): string {
+  const { agents, failedAgents, hosts } = changed;
+  if (agents === 0) return 'No agent has the change now.';
+  const failed = failedAgents > 0 && failedAgents < agents ? ` (${failedAgents} failed)` : '';
+  const names = hostsText({ agents, hosts: hosts.slice(0, 3) });
+  return `${plural(agents, 'agent')} still ${agents === 1 ? 'has' : 'have'} the change${failed}: ${names}`;
+}
+
+function nextStep({ kind, purpose }: Rollout, { severity }: AnalysisFinding): string {
+  const fix = kind === 'config' ? 'commit a fix' : 'choose another version';
+  switch (severity) {
+    case 'fail':
+      return `Next: roll back, or ${fix}, which replaces this rollout.`;
+    case 'pause':
+      return 'Next: accept the finding if it is intended; otherwise roll back.';
+    case 'regression':
+      if (purpose === 'restart') return 'Next: check the files and secrets read at startup.';
+      return `Next: if this change is the cause, ${kind === 'config' ? 'revert it' : fix}.`;
+  }
+}
+
+/** The page's headline: the leading finding, or else the state with the verdict of the checks. */
+export function verdictHeadline(rollout: Rollout): Headline {
+  const state = headlineOf(rollout);
+  const { analysis, failures, status } = rollout;
+  const explained = openFindings(rollout)
+    .filter(({ severity, hosts }) => severity === 'fail' && hosts.length > 0)
+    .reduce((sum, { agents }) => sum + agents, 0);
+  // The error repeats a finding, unless more agents have failed than the findings account for.
+  const error = (failures?.agents ?? 0) > explained || explained === 0 ? state.error : undefined;
+  const finding = leadingFinding(rollout);
+  if (finding) {
+    return {
+      tone: finding.severity === 'pause' ? 'attention' : 'failed',
+      text: findingText(finding),
+      detail: nextStep(rollout, finding),
+      error,
+    };
+  }
+  if (status === 'completed' && analysis?.result === 'inconclusive') {
+    return { ...state, error, tone: 'unknown', detail: sentence(analysis.text) };
+  }
+  const hasVerdict = analysis?.result === 'passed' || analysis?.result === 'inconclusive';
+  return { ...state, error, ...(hasVerdict && { verdict: sentence(analysis.text) }) };
+}
