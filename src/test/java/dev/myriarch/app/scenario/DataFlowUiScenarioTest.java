@@ -3,6 +3,7 @@ package dev.myriarch.app.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
@@ -18,6 +19,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Chromium opens the data flow pages of a server that a real collector reports to. One of its
- * backends responds 401. web/e2e/flow.mjs sends the traffic and has the assertions.
+ * backends responds 401. web/e2e/flow.mjs sends the traffic and has the assertions;
+ * web/e2e/verdict.mjs has those for the page of a rollout whose canary loses its data.
  */
 final class DataFlowUiScenarioTest {
     private static final Path WEB = Path.of("web").toAbsolutePath();
@@ -82,10 +86,95 @@ final class DataFlowUiScenarioTest {
                       exporters: [otlp_http/gateway]
             """;
 
+    private static final String CANARY =
+            """
+            apiVersion: myriarch.dev/v1alpha1
+            kind: RolloutPolicy
+            metadata: {name: default}
+            spec:
+              waves: [{name: canary, count: 1}, {name: all, percent: 100}]
+              healthWait: 60s
+              failureThreshold: {maxFailed: 1}
+            ---
+            apiVersion: myriarch.dev/v1alpha1
+            kind: Fleet
+            metadata: {name: edge}
+            spec:
+              selector: {matchAttributes: {site.type: edge}}
+              blueprint: edge
+              selfTelemetry: {enabled: true, interval: 5s}
+            ---
+            apiVersion: myriarch.dev/v1alpha1
+            kind: Blueprint
+            metadata: {name: edge}
+            spec:
+              config:
+                receivers:
+                  host_metrics: {collection_interval: 1s, scrapers: {memory: {}, load: {}}}
+                exporters:
+                  otlp_http/gateway: {endpoint: "http://127.0.0.1:PORT/ok"}
+                service:
+                  telemetry:
+                    metrics:
+                      readers:
+                        - pull: {exporter: {prometheus: {host: 127.0.0.1, port: "${env:METRICS_PORT}"}}}
+                  pipelines:
+                    metrics: {receivers: [host_metrics], exporters: [otlp_http/gateway]}
+            """;
+
+    private final AtomicInteger exports = new AtomicInteger();
+
     @TempDir Path directory;
 
     @Test
     void pagesShowRatesAndTheErrorOfARealCollector() throws IOException {
+        String browser = browserOrSkip();
+        HttpServer backend = backend();
+        String edge = EDGE.replace(":PORT", ":" + backend.getAddress().getPort());
+        Path git = Files.createDirectories(directory.resolve("git"));
+        Files.writeString(git.resolve("edge.yaml"), edge);
+        Files.writeString(git.resolve("large.yaml"), largeFleet());
+        try (DevServer server = DevServer.start(git, directory.resolve("state"), 0);
+                Supervisor collector = collector(server, "edge-berlin-01")) {
+            ApiClient api = server.api();
+            Await.until(
+                    "the collector runs its configuration",
+                    SOON,
+                    () -> ApiClient.text(api.get("/agents"), "items.0.state").equals("ok"));
+            replace(git.resolve("edge.yaml"), changed(edge));
+            walk("flow", server, collector, browser);
+        } finally {
+            backend.stop(0);
+        }
+    }
+
+    @Test
+    void rolloutPageLeadsWithTheLossOfARealCanary() throws IOException {
+        String browser = browserOrSkip();
+        HttpServer backend = backend();
+        String edge = CANARY.replace(":PORT", ":" + backend.getAddress().getPort());
+        Path git = Files.createDirectories(directory.resolve("git"));
+        Files.writeString(git.resolve("edge.yaml"), edge);
+        try (DevServer server = DevServer.start(git, directory.resolve("state"), 0);
+                Supervisor collector = collector(server, "edge-berlin-01");
+                Supervisor _ = collector(server, "edge-berlin-02")) {
+            Await.until(
+                    "both collectors run their configuration",
+                    SOON,
+                    () ->
+                            ApiClient.at(server.api().get("/agents?configSync=in_sync"), "total")
+                                    .equals(Optional.of(Value.of(2))));
+            exports.set(0);
+            // Each collector exports once a second, so this takes six of their reports.
+            Await.until("the collectors have a baseline", SOON, () -> exports.get() >= 60);
+            replace(git.resolve("edge.yaml"), edge.replace("/ok\"", "/denied\""));
+            walk("verdict", server, collector, browser);
+        } finally {
+            backend.stop(0);
+        }
+    }
+
+    private static String browserOrSkip() {
         String browser = System.getenv("CHROMIUM");
         Skip.unless(
                 browser != null
@@ -93,29 +182,14 @@ final class DataFlowUiScenarioTest {
                         && Supervisor.folder().isPresent(),
                 DataFlowUiScenarioTest.class,
                 "needs CHROMIUM, a built UI and the real supervisor; scripts/check sets them up");
-        HttpServer backend = backend();
-        String edge = EDGE.replace(":PORT", ":" + backend.getAddress().getPort());
-        Path git = Files.createDirectories(directory.resolve("git"));
-        Files.writeString(git.resolve("edge.yaml"), edge);
-        Files.writeString(git.resolve("large.yaml"), largeFleet());
-        try (DevServer server = DevServer.start(git, directory.resolve("state"), 0);
-                Supervisor collector = collector(server)) {
-            ApiClient api = server.api();
-            Await.until(
-                    "the collector runs its configuration",
-                    SOON,
-                    () -> ApiClient.text(api.get("/agents"), "items.0.state").equals("ok"));
-            Files.move(
-                    Files.writeString(directory.resolve("next"), changed(edge)),
-                    git.resolve("edge.yaml"),
-                    StandardCopyOption.ATOMIC_MOVE);
-            try (ProcessUnderTest walk = walk(server, collector, String.valueOf(browser))) {
-                int code = walk.awaitExit(Duration.ofMinutes(8));
-                assertThat(code).as("walk: %s %s", walk.output(), walk.errors()).isZero();
-            }
-        } finally {
-            backend.stop(0);
-        }
+        return String.valueOf(browser);
+    }
+
+    private void replace(Path file, String text) throws IOException {
+        Files.move(
+                Files.writeString(directory.resolve("next"), text),
+                file,
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Its rollout waits for approval, so the collector keeps the first configuration. */
@@ -178,7 +252,7 @@ final class DataFlowUiScenarioTest {
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
-    private static HttpServer backend() throws IOException {
+    private HttpServer backend() throws IOException {
         HttpServer backend =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         backend.createContext(
@@ -186,6 +260,7 @@ final class DataFlowUiScenarioTest {
                 exchange -> {
                     try (exchange) {
                         exchange.getRequestBody().readAllBytes();
+                        exports.incrementAndGet();
                         boolean accepted = exchange.getRequestURI().getPath().startsWith("/ok");
                         exchange.sendResponseHeaders(accepted ? 200 : 401, -1);
                     }
@@ -194,26 +269,32 @@ final class DataFlowUiScenarioTest {
         return backend;
     }
 
-    private Supervisor collector(DevServer server) throws IOException {
+    private Supervisor collector(DevServer server, String host) throws IOException {
         return Supervisor.start(
                 Supervisor.Setup.of(
                                 Supervisor.folder().orElseThrow(),
                                 server.url(),
                                 server.enrollmentToken(),
-                                Files.createDirectories(directory.resolve("host")))
-                        .withHostName("edge-berlin-01"));
+                                Files.createDirectories(directory.resolve(host)))
+                        .withHostName(host)
+                        .withApplyTimeout(Duration.ofSeconds(10)));
     }
 
-    private static ProcessUnderTest walk(DevServer server, Supervisor collector, String browser) {
-        return ProcessUnderTest.start(
-                List.of("node", "e2e/flow.mjs"),
-                WEB,
+    private static void walk(
+            String script, DevServer server, Supervisor collector, String browser) {
+        Map<String, String> environment =
                 Map.of(
                         "BASE_URL", server.url().toString(),
                         "USERNAME", server.username(),
                         "PASSWORD", server.password(),
                         "CHROMIUM", browser,
                         "OTLP_URL", "http://127.0.0.1:" + collector.otlpHttpPort(),
-                        "SCREENSHOTS", Path.of("target/screenshots").toAbsolutePath().toString()));
+                        "SCREENSHOTS", Path.of("target/screenshots").toAbsolutePath().toString());
+        try (ProcessUnderTest walk =
+                ProcessUnderTest.start(
+                        List.of("node", "e2e/" + script + ".mjs"), WEB, environment)) {
+            int code = walk.awaitExit(Duration.ofMinutes(8));
+            assertThat(code).as("walk: %s %s", walk.output(), walk.errors()).isZero();
+        }
     }
 }
