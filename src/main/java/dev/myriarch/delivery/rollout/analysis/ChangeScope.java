@@ -15,9 +15,14 @@ import java.util.Set;
  * @param endpoints the receivers and exporters of both configurations
  * @param affected the members of the pipelines that change, and the extensions that change
  * @param parts what needs traffic to be proven; never empty
+ * @param filters in the pipelines that change
  */
 record ChangeScope(
-        Kind kind, List<Endpoint> endpoints, Set<ComponentRef> affected, List<Part> parts) {
+        Kind kind,
+        List<Endpoint> endpoints,
+        Set<ComponentRef> affected,
+        List<Part> parts,
+        List<Filter> filters) {
 
     enum Kind {
         /** The agent had no configuration, or it is not known. */
@@ -46,6 +51,7 @@ record ChangeScope(
      * @param disconnected receivers that no longer feed this exporter and feed no new one
      * @param delay how long processors and its queue may hold items back
      * @param isShared a receiver whose senders can move to another host
+     * @param hasNewSource an exporter that a receiver feeds only after the change
      */
     record Endpoint(
             ComponentSignal name,
@@ -54,7 +60,8 @@ record ChangeScope(
             Set<ComponentSignal> related,
             Set<ComponentSignal> disconnected,
             Duration delay,
-            boolean isShared) {
+            boolean isShared,
+            boolean hasNewSource) {
         boolean isExporter() {
             return name.component().kind() == FlowComponentKind.EXPORTER;
         }
@@ -69,6 +76,15 @@ record ChangeScope(
     record Part(String name, Set<ComponentSignal> receivers, Set<ComponentSignal> exporters) {
         static final Part ANY = new Part("the export of any data", Set.of(), Set.of());
     }
+
+    /**
+     * A processor that discards items, in a pipeline that keeps its sources.
+     *
+     * @param earlier such processors of that pipeline before the change
+     * @param exporters that the pipeline reaches, with their old and new names
+     */
+    record Filter(
+            ComponentSignal name, Set<ComponentSignal> earlier, Set<ComponentSignal> exporters) {}
 
     Optional<Endpoint> endpoint(ComponentSignal key) {
         return endpoints.stream().filter(each -> each.keys().contains(key)).findFirst();

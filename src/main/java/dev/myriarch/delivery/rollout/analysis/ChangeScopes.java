@@ -96,12 +96,15 @@ final class ChangeScopes {
 
     private ChangeScope scope() {
         pairNames();
+        pairMovedSources();
+        List<ChangeScope.Filter> filters = new ArrayList<>();
         Set<ComponentRef> affected = new HashSet<>();
         Map<String, Part> parts = new TreeMap<>();
         for (Pipeline pipeline : after.pipelines()) {
             List<Part> own = parts(pipeline);
             own.forEach(part -> parts.putIfAbsent(part.name(), part));
             if (!own.isEmpty()) {
+                filters.addAll(filters(pipeline));
                 for (ComponentRef member : pipeline.members()) {
                     affected.add(member);
                     affected.addAll(after.extensionsOf(member));
@@ -114,7 +117,8 @@ final class ChangeScopes {
                 affected,
                 parts.isEmpty()
                         ? List.of(Part.ANY)
-                        : parts.values().stream().limit(MAX_PARTS).toList());
+                        : parts.values().stream().limit(MAX_PARTS).toList(),
+                filters.stream().limit(MAX_PARTS).toList());
     }
 
     /**
@@ -151,6 +155,42 @@ final class ChangeScopes {
                 keys(next).addAll(successors);
             }
         }
+    }
+
+    /** A new exporter that takes a source from one that stays is compared together with it. */
+    private void pairMovedSources() {
+        List<ComponentSignal> added =
+                later.stream().filter(each -> fate(each) == Fate.ADDED).toList();
+        for (ComponentSignal kept : earlier) {
+            if (added.isEmpty() || !later.contains(kept)) {
+                continue;
+            }
+            Set<ComponentSignal> moved = new HashSet<>(before.sources(Set.of(kept)));
+            moved.removeAll(allKeys(after.sources(Set.of(kept))));
+            for (ComponentSignal next : added) {
+                if (isAlike(kept, next)
+                        && !Collections.disjoint(moved, allKeys(after.sources(Set.of(next))))) {
+                    keys(kept).add(next);
+                    keys(next).add(kept);
+                }
+            }
+        }
+    }
+
+    /** None if a source has got another pipeline: the filters may then route its items. */
+    private List<ChangeScope.Filter> filters(Pipeline pipeline) {
+        Optional<Pipeline> old = before.pipeline(pipeline.name());
+        if (old.isEmpty()
+                || !before.sharingInputs(old.get()).containsAll(after.sharingInputs(pipeline))) {
+            return List.of();
+        }
+        return pipeline.filters().stream()
+                .map(name ->
+                        new ChangeScope.Filter(
+                                name,
+                                Set.copyOf(old.get().filters()),
+                                allKeys(after.destinations(pipeline))))
+                .toList();
     }
 
     private Set<ComponentSignal> keys(ComponentSignal name) {
@@ -192,7 +232,7 @@ final class ChangeScopes {
                                             .equals(presentType(name.component())))
                             .collect(Collectors.toSet());
             return new Endpoint(
-                    name, keys, fate, newOfItsType, Set.of(), Duration.ZERO, isShared(name));
+                    name, keys, fate, newOfItsType, Set.of(), Duration.ZERO, isShared(name), false);
         }
         Set<ComponentSignal> inputs = new HashSet<>(before.sources(keys));
         Set<ComponentSignal> connected = allKeys(after.sources(keys));
@@ -201,9 +241,12 @@ final class ChangeScopes {
                         .filter(each -> fate != Fate.REMOVED && !connected.contains(each))
                         .filter(each -> later.contains(each) && !feedsNewExporter(each))
                         .collect(Collectors.toSet());
+        boolean hasNewSource =
+                after.sources(keys).stream()
+                        .anyMatch(each -> Collections.disjoint(keys(each), inputs));
         inputs.addAll(connected);
         Duration delay = Collections.max(List.of(before.delay(keys), after.delay(keys)));
-        return new Endpoint(name, keys, fate, inputs, disconnected, delay, false);
+        return new Endpoint(name, keys, fate, inputs, disconnected, delay, false, hasNewSource);
     }
 
     private boolean feedsNewExporter(ComponentSignal receiver) {
@@ -239,10 +282,7 @@ final class ChangeScopes {
 
     /** The paths of a pipeline that the change touches. */
     private List<Part> parts(Pipeline pipeline) {
-        Optional<Pipeline> old =
-                before.pipelines().stream()
-                        .filter(each -> each.name().equals(pipeline.name()))
-                        .findFirst();
+        Optional<Pipeline> old = before.pipeline(pipeline.name());
         List<ComponentRef> known = old.map(Pipeline::members).orElse(List.of());
         Predicate<ComponentRef> isTouched = each -> !known.contains(each) || differs(each);
         boolean isWhole =

@@ -17,12 +17,14 @@ import java.util.stream.Collectors;
  * @param wasReporting false if they are from before a gap, such as an outage of the server
  * @param wasRestarting whether its collector kept restarting
  * @param warnings {@link #key}s of what it was logging repeatedly
+ * @param hasWarnings false if release 6ad05f5a stored it, which kept no warnings
  */
 public record FlowBaseline(
         List<FlowSample> samples,
         boolean wasReporting,
         boolean wasRestarting,
-        Set<Integer> warnings) {
+        Set<Integer> warnings,
+        boolean hasWarnings) {
     /** Older reports and warnings say nothing about the present. */
     public static final Duration MAX_AGE = Duration.ofHours(2);
 
@@ -32,6 +34,21 @@ public record FlowBaseline(
     public FlowBaseline {
         samples = List.copyOf(samples);
         warnings = Set.copyOf(warnings);
+    }
+
+    public FlowBaseline(
+            List<FlowSample> samples,
+            boolean wasReporting,
+            boolean wasRestarting,
+            Set<Integer> warnings) {
+        this(samples, wasReporting, wasRestarting, warnings, true);
+    }
+
+    /** Whether the agent was already logging this when the baseline ended. */
+    boolean wasLogging(CollectorLogEntry entry) {
+        return hasWarnings
+                ? warnings.contains(key(entry))
+                : entry.firstAt().isBefore(samples.getLast().to());
     }
 
     /**

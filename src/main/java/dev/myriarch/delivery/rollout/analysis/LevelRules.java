@@ -26,6 +26,9 @@ record LevelRules(RoundInput round, ControlGroup control) {
     private static final double MIN_CPU_RISE = 0.2;
     private static final double MIN_ITEMS_RISE = 1;
 
+    /** Batches reach an exporter in another report than their receiver, so this is above 1. */
+    private static final double MAX_OUTPUT_PER_INPUT = 1.5;
+
     /** Without a control group, traffic is compared only with a baseline of at most this age. */
     private static final Duration MAX_UNCONTROLLED = Duration.ofMinutes(15);
 
@@ -43,7 +46,13 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 continue;
             }
             if (endpoint.fate() == Fate.REMOVED) {
-                removed(seen, endpoint.name(), endpoint.name(), "is no longer in a pipeline")
+                removed(
+                                seen,
+                                endpoint.name(),
+                                endpoint.name(),
+                                "is no longer in a "
+                                        + endpoint.name().signal().text()
+                                        + " pipeline")
                         .ifPresent(symptoms::add);
                 continue;
             }
@@ -126,6 +135,8 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 .map(each -> {
                     Symptom symptom = volume(seen, endpoint, each, false);
                     return hasMoved(seen, endpoint, metric, each.deviation())
+                                    || (each.deviation().isFall()
+                                            && hasOtherSignalMoved(seen, endpoint))
                             ? symptom.graded(
                                     Grade.ELSEWHERE, "the fleet's sum holds, so senders have moved")
                             : symptom;
@@ -140,6 +151,21 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 && controlled(seen, SeriesKey.items(together), comparison)
                         .filter(each -> each.deviation().isFall())
                         .isEmpty();
+    }
+
+    /** Senders take all their signals along, and a small one can be lost in the others' noise. */
+    private boolean hasOtherSignalMoved(Observation seen, Endpoint endpoint) {
+        return seen.scope().endpoints().stream()
+                .filter(other -> !other.equals(endpoint))
+                .filter(other -> other.name().component().equals(endpoint.name().component()))
+                .anyMatch(other -> {
+                    SeriesKey metric = SeriesKey.items(other.keys());
+                    return controlled(seen, metric, comparison(MIN_ITEMS_RISE))
+                            .filter(each ->
+                                    each.deviation().isFall() && each.grade() != Grade.UNCLEAR)
+                            .filter(each -> hasMoved(seen, other, metric, each.deviation()))
+                            .isPresent();
+                });
     }
 
     /** A restart closes connections, and a load balancer gives them to other hosts. */
@@ -187,9 +213,19 @@ record LevelRules(RoundInput round, ControlGroup control) {
         }
         // Another mix of sources changes the ratio too, but then the items do not follow it.
         return controlled(seen, metric, comparison)
+                .filter(each -> !isFromNewSource(seen, endpoint, metric, each.deviation()))
                 .map(each -> volume(seen, endpoint, each, hasInput))
                 .filter(each ->
                         each.chart().filter(chart -> hasSameDirection(chart, plain)).isPresent());
+    }
+
+    /** The change sends it further sources, and it exports about as much as they all receive. */
+    private static boolean isFromNewSource(
+            Observation seen, Endpoint endpoint, SeriesKey metric, Deviation own) {
+        return endpoint.hasNewSource()
+                && !own.isFall()
+                && !metric.per().isEmpty()
+                && seen.after().series(metric).over(own.after()).mean() <= MAX_OUTPUT_PER_INPUT;
     }
 
     private static boolean hasSameDirection(Symptom.Chart chart, Comparison limits) {

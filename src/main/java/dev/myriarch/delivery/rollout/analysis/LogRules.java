@@ -46,9 +46,7 @@ record LogRules(RoundInput round, ControlGroup control) {
                 && entry.lastAt().isAfter(processStart(seen))
                 && !entry.message().startsWith("Exporting failed")
                 && isCurrent(entry)
-                && seen.baseline()
-                        .filter(each -> each.warnings().contains(FlowBaseline.key(entry)))
-                        .isEmpty();
+                && seen.baseline().filter(each -> each.wasLogging(entry)).isEmpty();
     }
 
     /** Whether it is not overdue by the pace at which it has recurred. */

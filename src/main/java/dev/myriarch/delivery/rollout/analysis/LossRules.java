@@ -22,6 +22,9 @@ record LossRules(RoundInput round, ControlGroup control) {
     /** A loss that the agent had before explains twice as much, but at most this much more. */
     private static final double MAX_EXPLAINED_INCREASE = 0.25;
 
+    /** A loss that had stopped before the change, or was one report old, counts as at most this. */
+    private static final double MAX_OCCASIONAL_LOSS = 0.25;
+
     /** Reports in which a queue must have grown. */
     private static final int GROWTH_STEPS = 3;
 
@@ -38,6 +41,7 @@ record LossRules(RoundInput round, ControlGroup control) {
                     .or(() -> growth(seen, key))
                     .ifPresent(symptoms::add);
         }
+        symptoms.addAll(new FilterRule(round).of(seen));
         return symptoms;
     }
 
@@ -56,7 +60,8 @@ record LossRules(RoundInput round, ControlGroup control) {
     private Symptom loss(Observation seen, ComponentSignal key, DroppingRule.Problem problem) {
         Set<ComponentSignal> keys = seen.scope().keys(key);
         SeriesKey metric = SeriesKey.of(SeriesKey.Field.LOSS, keys);
-        double earlier = earlierLoss(seen, keys);
+        Series.Period period = period(problem);
+        double earlier = earlierLoss(seen, metric, period);
         Symptom fault =
                 describe(
                         seen,
@@ -69,8 +74,6 @@ record LossRules(RoundInput round, ControlGroup control) {
         if (seen.baseline().isEmpty() && seen.scope().kind() == ChangeScope.Kind.TELEMETRY) {
             return fault.graded(Grade.BEFORE, "the change alters no pipeline");
         }
-        Series.Period period =
-                new Series.Period(problem.since().toEpochMilli(), problem.until().toEpochMilli());
         double own = seen.after().series(metric).over(period).mean();
         Optional<Series.Period> before = baselinePeriod(seen);
         ControlGroup.Shared shared =
@@ -120,21 +123,60 @@ record LossRules(RoundInput round, ControlGroup control) {
     }
 
     /**
-     * One request in flight is no stall, but items that were lost in the last report are a loss.
+     * The share of its items that the agent was losing before the change. Only a loss that still
+     * went on counts in full, and only until it has ended on unchanged agents that had it too.
      */
-    private double earlierLoss(Observation seen, Set<ComponentSignal> keys) {
-        return keys.stream()
-                .flatMap(key ->
-                        DroppingRule.problem(key, seen.before().samples(), Double.MIN_VALUE)
-                                .stream())
-                .filter(each ->
-                        each.isConfirmed()
-                                || (each.reason() != Dropping.Reason.QUEUE_STALLED
-                                        && each.until()
-                                                .equals(seen.before().samples().getLast().to())))
-                .mapToDouble(DroppingRule.Problem::share)
-                .max()
-                .orElse(0);
+    private double earlierLoss(Observation seen, SeriesKey metric, Series.Period now) {
+        double most = 0;
+        for (ComponentSignal key : metric.keys()) {
+            Optional<DroppingRule.Problem> earlier =
+                    DroppingRule.problem(key, seen.before().samples(), Double.MIN_VALUE)
+                            // One request in flight is no stall.
+                            .filter(each ->
+                                    each.isConfirmed()
+                                            || each.reason() != Dropping.Reason.QUEUE_STALLED);
+            if (earlier.isPresent()) {
+                DroppingRule.Problem loss = earlier.get();
+                boolean goesOn =
+                        wentOn(seen, key, loss) && !hasEndedElsewhere(seen, metric, loss, now);
+                most = Math.max(most, Math.min(loss.share(), goesOn ? 1 : MAX_OCCASIONAL_LOSS));
+            }
+        }
+        return most;
+    }
+
+    private static boolean wentOn(
+            Observation seen, ComponentSignal key, DroppingRule.Problem loss) {
+        return seen.before().samples().stream()
+                .filter(each -> !loss.isConfirmed() || each.to().isAfter(loss.until()))
+                .map(each -> each.figures().of(key))
+                .allMatch(each -> each.accepted() == 0 && each.sent() == 0);
+    }
+
+    private boolean hasEndedElsewhere(
+            Observation seen, SeriesKey metric, DroppingRule.Problem loss, Series.Period now) {
+        Series.Period then = period(loss);
+        double enough = 100 * loss.share() / PEER_MARGIN;
+        return control.shares(
+                        seen,
+                        List.of(
+                                "ended",
+                                metric,
+                                control.key(then),
+                                control.key(now),
+                                Math.round(enough)),
+                        peer -> {
+                            Series series = peer.stable().series(metric);
+                            Series latest = series.over(now).last(round.millis(1));
+                            return series.over(then).mean() < enough || latest.isEmpty()
+                                    ? Optional.empty()
+                                    : Optional.of(latest.mean() == 0);
+                        })
+                == ControlGroup.Shared.UNCHANGED;
+    }
+
+    private static Series.Period period(DroppingRule.Problem problem) {
+        return new Series.Period(problem.since().toEpochMilli(), problem.until().toEpochMilli());
     }
 
     private static Symptom describe(

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -28,6 +29,9 @@ final class Topology {
 
     /** They deliver nothing, and {@code nop} receives nothing. */
     private static final Set<String> INERT = Set.of("debug", "logging", "nop");
+
+    /** Processors that discard items at once, so that their counts show how many. */
+    private static final Set<String> FILTERS = Set.of("filter", "probabilistic_sampler");
 
     /** Settings with which a component holds items back, besides the batch processor's timeout. */
     private static final Set<String> DELAYS =
@@ -52,6 +56,13 @@ final class Topology {
             List<ComponentRef> outputs) {
         List<ComponentRef> members() {
             return Stream.of(inputs, processors, outputs).flatMap(List::stream).toList();
+        }
+
+        List<ComponentSignal> filters() {
+            return processors.stream()
+                    .filter(each -> FILTERS.contains(type(each.id())))
+                    .map(each -> new ComponentSignal(each, signal))
+                    .toList();
         }
     }
 
@@ -107,6 +118,19 @@ final class Topology {
 
     List<Pipeline> pipelines() {
         return pipelines;
+    }
+
+    Optional<Pipeline> pipeline(String name) {
+        return pipelines.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** The names of the pipelines that get items from an input of this one, its own too. */
+    List<String> sharingInputs(Pipeline pipeline) {
+        return pipelines.stream()
+                .filter(each -> each.signal() == pipeline.signal())
+                .filter(each -> !Collections.disjoint(each.inputs(), pipeline.inputs()))
+                .map(Pipeline::name)
+                .toList();
     }
 
     Value settings(ComponentRef component) {

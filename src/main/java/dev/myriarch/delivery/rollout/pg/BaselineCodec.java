@@ -91,6 +91,7 @@ final class BaselineCodec {
                         new FlowSample(start, middle, end, figures)),
                 true,
                 false,
-                Set.of());
+                Set.of(),
+                false);
     }
 }
