@@ -1,50 +1,116 @@
 package dev.myriarch.bench.verdicts;
 
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 
 /**
- * One change to roll out; the head of {@code verdicts/cases.txt} describes the fields.
+ * One change to roll out; {@code verdicts/README.md} describes the fields.
  *
- * @param yaml is merged over the base blueprint
+ * @param fields those of the case, merged over the defaults of its file
  */
-record Case(Kind kind, String name, Event event, String error, String yaml) {
-    enum Kind {
-        BAD,
-        LOSSY,
-        GOOD
-    }
+record Case(Group group, String name, Value fields) {
+    static final Path DIRECTORY = Path.of("src/test/resources/verdicts");
+    static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
 
-    enum Event {
-        NONE,
-        RENAME,
-        RECONNECT,
-        OFFLINE
+    /** The cases of a group are counted together. */
+    enum Group {
+        BAD("production", "bad", "production-like: bad changes stopped"),
+        GOOD("production", "good", "production-like: good changes completed"),
+        CANNOT_START("simple", "cannot-start", "configurations that cannot start, stopped"),
+        SIMPLE_BAD("simple", "lossy", "one steady pipeline: total losses stopped"),
+        SIMPLE_GOOD("simple", "harmless", "one steady pipeline: good changes completed");
+
+        final String title;
+        private final String file;
+        private final String key;
+
+        Group(String file, String key, String title) {
+            this.file = file;
+            this.key = key;
+            this.title = title;
+        }
     }
 
     static List<Case> all() throws IOException {
-        String[] sections =
-                Files.readString(Path.of("src/test/resources/verdicts/cases.txt"))
-                        .split("(?m)^== ");
         List<Case> cases = new ArrayList<>();
-        for (String section : List.of(sections).subList(1, sections.length)) {
-            String[] parts = section.split("\n", 2);
-            String[] head = parts[0].split(" ~ ");
-            String[] words = head[0].split(" ");
-            cases.add(
-                    new Case(
-                            Kind.valueOf(words[0].toUpperCase(Locale.ROOT)),
-                            words[0] + "-" + words[1],
-                            words.length > 2
-                                    ? Event.valueOf(words[2].toUpperCase(Locale.ROOT))
-                                    : Event.NONE,
-                            head.length > 1 ? head[1] : "",
-                            parts[1].strip()));
+        for (Group group : Group.values()) {
+            byte[] text = Files.readAllBytes(DIRECTORY.resolve(group.file + ".yaml"));
+            Value file = YamlReader.read(text, YamlLimits.defaults()).getFirst().toValue();
+            file.at(group.key)
+                    .entriesOrEmpty()
+                    .forEach((name, own) ->
+                            cases.add(
+                                    new Case(
+                                            group,
+                                            group.key + "-" + name,
+                                            merged(file.at("defaults"), own))));
         }
         return cases;
+    }
+
+    static Value merged(Value base, Value over) {
+        if (!(base instanceof Value.Mapping && over instanceof Value.Mapping)) {
+            return over instanceof Value.Null ? base : over;
+        }
+        Map<String, Value> entries = new LinkedHashMap<>(base.entriesOrEmpty());
+        over.entriesOrEmpty().forEach((key, each) -> entries.merge(key, each, Case::merged));
+        return new Value.Mapping(entries);
+    }
+
+    static double number(Value value, double absent) {
+        return switch (value) {
+            case Value.Int whole -> whole.value().doubleValue();
+            case Value.Decimal decimal -> decimal.value();
+            default -> absent;
+        };
+    }
+
+    static String text(Value value) {
+        return value instanceof Value.Text(String text) ? text : "";
+    }
+
+    boolean isGood() {
+        return group == Group.GOOD || group == Group.SIMPLE_GOOD;
+    }
+
+    boolean isRecorded() {
+        return group == Group.GOOD || group == Group.BAD;
+    }
+
+    boolean has(String field) {
+        return !(fields.at(field) instanceof Value.Null);
+    }
+
+    Duration seconds(String field) {
+        return Duration.ofSeconds((long) number(fields.at(field), 0));
+    }
+
+    Duration bakeTime() {
+        return Duration.parse("PT" + text(fields.at("policy").at("healthWait")));
+    }
+
+    /** The hosts that a bad change may reach. */
+    int reach() {
+        return (int) number(fields.at("reach"), 1);
+    }
+
+    /** What the verdict on a bad change must say. */
+    String shows() {
+        return text(fields.at("shows"));
+    }
+
+    List<Source> sources() {
+        return fields.at("sources").entriesOrEmpty().entrySet().stream()
+                .map(each -> Source.of(each.getKey(), each.getValue()))
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package dev.myriarch.bench.verdicts;
 
-import dev.myriarch.bench.verdicts.CaseFleet.Result;
 import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Supervisor;
@@ -10,42 +9,59 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 
 /**
  * Rolls out bad and good changes to real collectors under traffic, and prints each verdict. The
- * arguments select cases by a part of their name. Exits with 1 when a verdict is wrong.
+ * arguments select cases by a part of their name; {@code --record} replaces their recordings. Exits
+ * with 1 when a verdict is wrong.
  */
 public final class VerdictBench {
-    private static final int PARALLEL = Integer.getInteger("parallel", 13);
-    private static final String ROW = "%-36s %-16s %-8s %-11s %-7s %s%n";
-    private static final Set<String> STOPPED = Set.of("paused", "rolled_back", "not offered");
+    private static final int PARALLEL = Integer.getInteger("parallel", 20);
 
-    private VerdictBench() {}
+    /** Fleets that start at once; a start takes more CPU than a minute of traffic. */
+    private static final int STARTING = 9;
+
+    private static final String RECORD = "--record";
+    private static final String ROW = "%-44s %-17s %-8s %-7s %-8s %s%n";
+
+    private final CaseFleet.Lab lab;
+    private final Path recordings;
+    private final Semaphore starts = new Semaphore(STARTING, true);
+
+    private VerdictBench(CaseFleet.Lab lab, Path recordings) {
+        this.lab = lab;
+        this.recordings = recordings;
+    }
 
     public static void main(String[] arguments)
             throws IOException, InterruptedException, ExecutionException {
-        List<String> wanted = List.of(arguments);
+        List<String> wanted =
+                List.of(arguments).stream().filter(each -> !each.equals(RECORD)).toList();
         List<Case> cases =
                 Case.all().stream()
                         .filter(each ->
                                 wanted.isEmpty() || wanted.stream().anyMatch(each.name()::contains))
                         .toList();
         if (cases.isEmpty()) {
-            System.err.println(
-                    "no case has such a name; see src/test/resources/verdicts/cases.txt");
+            System.err.println("no case has such a name; see " + Case.DIRECTORY);
             System.exit(2);
         }
         Path directory = Files.createTempDirectory("myriarch-verdicts");
-        Map<Case, Boolean> right = run(cases, directory);
-        printFigure(
-                "bad changes stopped at the canary", right, Set.of(Case.Kind.BAD, Case.Kind.LOSSY));
-        printFigure("  of those that leave the collector healthy", right, Set.of(Case.Kind.LOSSY));
-        printFigure("good changes completed", right, Set.of(Case.Kind.GOOD));
+        Path recordings = wanted.size() < arguments.length ? CaseRecording.DIRECTORY : directory;
+        Map<Case, Boolean> right = run(cases, directory, Files.createDirectories(recordings));
+        for (Case.Group group : Case.Group.values()) {
+            List<Case> members = cases.stream().filter(each -> each.group() == group).toList();
+            System.out.printf(
+                    "%s: %d of %d%n",
+                    group.title,
+                    members.stream().filter(each -> right.getOrDefault(each, false)).count(),
+                    members.size());
+        }
         if (right.containsValue(false)) {
             System.out.println("the collectors' logs are in " + directory);
             System.exit(1);
@@ -53,7 +69,7 @@ public final class VerdictBench {
         FileTrees.delete(directory);
     }
 
-    private static Map<Case, Boolean> run(List<Case> cases, Path directory)
+    private static Map<Case, Boolean> run(List<Case> cases, Path directory, Path recordings)
             throws IOException, InterruptedException, ExecutionException {
         Path peers =
                 Supervisor.folder()
@@ -61,62 +77,75 @@ public final class VerdictBench {
                                 new IOException(
                                         "run scripts/tools/peers and set MYRIARCH_TEST_PEERS"));
         Path repository = Files.createDirectories(directory.resolve("repository"));
-        Files.writeString(repository.resolve("base.yaml"), CaseFleet.BASE);
-        try (Traffic traffic = new Traffic();
-                DevServer server = DevServer.start(repository, directory.resolve("state"), 0);
-                ExecutorService threads = Executors.newFixedThreadPool(PARALLEL)) {
-            CaseFleet.Lab lab = new CaseFleet.Lab(peers, directory, repository, server, traffic);
-            Map<Case, Future<Result>> running = new LinkedHashMap<>();
-            cases.forEach(each -> running.put(each, threads.submit(() -> run(lab, each))));
-            System.out.printf(ROW, "case", "verdict", "changed", "delivering", "", "error");
+        try (ReportRecorder recorder = new ReportRecorder()) {
+            List<CaseFiles> files =
+                    cases.stream()
+                            .map(each -> new CaseFiles(each, repository, recorder.url(each)))
+                            .toList();
+            for (CaseFiles each : files) {
+                each.write(false);
+            }
+            try (DevServer server = DevServer.start(repository, directory.resolve("state"), 0)) {
+                recorder.start(server.url());
+                return new VerdictBench(
+                                new CaseFleet.Lab(peers, directory, server, recorder), recordings)
+                        .runAll(files);
+            }
+        }
+    }
+
+    private Map<Case, Boolean> runAll(List<CaseFiles> cases)
+            throws InterruptedException, ExecutionException {
+        System.out.printf(ROW, "case", "verdict", "changed", "harmed", "", "reason");
+        try (ExecutorService threads = Executors.newFixedThreadPool(PARALLEL)) {
+            Map<Case, Future<Boolean>> running = new LinkedHashMap<>();
+            for (CaseFiles each : cases) {
+                running.put(each.change(), threads.submit(() -> print(each.change(), run(each))));
+            }
             Map<Case, Boolean> right = new LinkedHashMap<>();
-            for (Map.Entry<Case, Future<Result>> each : running.entrySet()) {
-                right.put(each.getKey(), printRow(each.getKey(), each.getValue().get()));
+            for (Map.Entry<Case, Future<Boolean>> each : running.entrySet()) {
+                right.put(each.getKey(), each.getValue().get());
             }
             return right;
         }
     }
 
-    private static Result run(CaseFleet.Lab lab, Case change)
-            throws IOException, InterruptedException {
+    private Outcome run(CaseFiles files) throws IOException, InterruptedException {
+        Case change = files.change();
         try (CaseFleet fleet = new CaseFleet(lab, change)) {
-            return fleet.run();
+            CaseRun run = new CaseRun(change, files, fleet, new FleetApi(lab.server().api()));
+            starts.acquire();
+            try {
+                run.start();
+            } finally {
+                starts.release();
+            }
+            Outcome outcome = run.rollOut();
+            List<CaseRecording.Report> reports = lab.recorder().take(change);
+            if (change.isRecorded() && outcome.grade(change) != Outcome.Grade.INVALID) {
+                new CaseRecording(outcome.recorded(), reports)
+                        .write(CaseRecording.file(recordings, change));
+            }
+            return outcome;
         } catch (AssertionError timeout) {
-            return new Result("none", 0, 0, String.valueOf(timeout.getMessage()));
+            return Outcome.timedOut(String.valueOf(timeout.getMessage()));
         }
     }
 
-    /** Returns whether the verdict is right, and the data flow agrees with it. */
-    private static boolean printRow(Case change, Result result) {
-        boolean isRight =
-                change.kind() == Case.Kind.GOOD
-                        ? result.status().equals("completed")
-                                && result.changed() == CaseFleet.HOSTS
-                                && result.error().isEmpty()
-                                && result.delivering() == CaseFleet.HOSTS
-                        : STOPPED.contains(result.status())
-                                && result.changed() <= 1
-                                && result.error().contains(change.error())
-                                && result.delivering() >= CaseFleet.HOSTS - 1;
+    /** Returns whether the verdict is right. */
+    private synchronized boolean print(Case change, Outcome outcome) {
+        Outcome.Grade grade = outcome.grade(change);
         System.out.printf(
                 ROW,
                 change.name(),
-                result.status(),
-                result.changed() + " of " + CaseFleet.HOSTS,
-                result.delivering() + " of " + CaseFleet.HOSTS,
-                isRight ? "right" : "WRONG",
-                result.error().replaceAll("\\s+", " "));
-        return isRight;
-    }
-
-    private static void printFigure(String title, Map<Case, Boolean> right, Set<Case.Kind> kinds) {
-        List<Boolean> results =
-                right.entrySet().stream()
-                        .filter(each -> kinds.contains(each.getKey().kind()))
-                        .map(Map.Entry::getValue)
-                        .toList();
-        System.out.printf(
-                "%s: %d of %d%n",
-                title, results.stream().filter(each -> each).count(), results.size());
+                outcome.status(),
+                outcome.changed().size() + " of " + outcome.hosts(),
+                outcome.harm().size(),
+                grade == Outcome.Grade.RIGHT ? "right" : grade,
+                outcome.reason().replaceAll("\\s+", " "));
+        outcome.harm()
+                .forEach((host, harm) ->
+                        System.out.printf("    %s: %s%n", host, String.join("; ", harm)));
+        return grade == Outcome.Grade.RIGHT;
     }
 }

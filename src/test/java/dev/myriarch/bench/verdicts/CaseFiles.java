@@ -1,0 +1,85 @@
+package dev.myriarch.bench.verdicts;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * Writes the objects of a case into the repository, as they are before and after its change.
+ *
+ * @param reportUrl where its collectors send their self-telemetry
+ */
+record CaseFiles(Case change, Path repository, String reportUrl) {
+    private static final String OBJECT =
+            "---\napiVersion: myriarch.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec: %s\n";
+
+    String fleet(boolean isChanged) {
+        return change.name() + (isChanged && change.has("renamesFleet") ? "-new" : "");
+    }
+
+    String senderFleet() {
+        return change.name() + "-senders";
+    }
+
+    /** The server never reads half a file. */
+    void write(boolean isChanged) throws IOException {
+        String name = change.name();
+        Value fields = change.fields();
+        Value fleet = fleetSpec(name, name);
+        if (change.has("senders") && change.has("loadBalancer")) {
+            fleet = with(fleet, "{'rollout': {'senders': ['" + senderFleet() + "']}}");
+        }
+        fleet = Case.merged(fleet, fields.at("fleet"));
+        String objects =
+                object("RolloutPolicy", name, fields.at("policy"))
+                        + object("Blueprint", name + "-base", fields.at("blueprint"))
+                        + object(
+                                "Blueprint",
+                                name + "-before",
+                                extending(name + "-base", fields.at("before")))
+                        + object(
+                                "Blueprint",
+                                name,
+                                extending(
+                                        name + "-before",
+                                        isChanged ? fields.at("change") : Value.ofNull()))
+                        + object(
+                                "Fleet",
+                                fleet(isChanged),
+                                isChanged ? Case.merged(fleet, fields.at("fleetChange")) : fleet);
+        if (change.has("senders")) {
+            objects +=
+                    object("Blueprint", senderFleet(), fields.at("senderBlueprint"))
+                            + object("Fleet", senderFleet(), fleetSpec(senderFleet(), name));
+        }
+        Path written = Files.writeString(repository.resolveSibling(name + ".yaml"), objects);
+        Files.move(
+                written, repository.resolve(written.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Value fleetSpec(String name, String policy) {
+        return with(
+                Value.emptyMapping(),
+                """
+                {'selector': {'matchAttributes': {'case': '%1$s'}}, 'blueprint': '%1$s',
+                 'rollout': {'configPolicy': '%2$s', 'versionPolicy': '%2$s'},
+                 'selfTelemetry': {'enabled': true, 'interval': '%3$ds', 'endpoint': '%4$s'}}
+                """
+                        .formatted(name, policy, Case.REPORT_INTERVAL.toSeconds(), reportUrl));
+    }
+
+    private static Value extending(String parent, Value spec) {
+        return Case.merged(with(Value.emptyMapping(), "{'extends': '" + parent + "'}"), spec);
+    }
+
+    private static Value with(Value spec, String json) {
+        return Case.merged(spec, Json.read(json.replace('\'', '"')));
+    }
+
+    private static String object(String kind, String name, Value spec) {
+        return OBJECT.formatted(kind, name, Json.write(spec));
+    }
+}

@@ -1,0 +1,142 @@
+package dev.myriarch.bench.verdicts;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The truth about one fleet: every item that a host produced, and where and when it arrived. It
+ * knows nothing of the collectors' reports. Thread-safe.
+ */
+final class Ledger {
+    /** An item carries its number, and shows whether a card number behind it was masked. */
+    private static final Pattern ITEM = Pattern.compile("~item(\\d+)~( card=\\d)?");
+
+    /** A restart may cost a few items. */
+    private static final double MAX_LOSS = 0.02;
+
+    private static final Duration RECENT = Duration.ofSeconds(12);
+
+    private record Item(String host, Source source, Instant at, List<Arrival> arrivals) {}
+
+    private record Arrival(String destination, Instant at, boolean isUnmasked) {}
+
+    /**
+     * The time in which a host is examined.
+     *
+     * @param changedAt from when its added destinations count
+     * @param maxDelay of the latest items
+     */
+    record Window(Instant from, Instant changedAt, Instant until, Duration maxDelay) {}
+
+    private final List<Source> sources;
+    private final List<Item> items = new ArrayList<>();
+    private final Map<List<String>, Instant> scrapes = new HashMap<>();
+
+    Ledger(List<Source> sources) {
+        this.sources = sources;
+    }
+
+    /** The text of a new item. */
+    synchronized String produce(String host, Source source) {
+        items.add(new Item(host, source, Instant.now(), new ArrayList<>()));
+        return ("~item" + (items.size() - 1) + "~ " + source.text()).strip();
+    }
+
+    static List<MatchResult> itemsIn(String request) {
+        return ITEM.matcher(request).results().toList();
+    }
+
+    synchronized void arrived(
+            String host, String destination, String request, List<MatchResult> accepted) {
+        Instant now = Instant.now();
+        for (MatchResult each : accepted) {
+            items.get(Integer.parseInt(each.group(1)))
+                    .arrivals()
+                    .add(new Arrival(destination, now, each.group(2) != null));
+        }
+        sources.stream()
+                .filter(each -> each.isScraped() && request.contains(each.text()))
+                .forEach(each -> scrapes.put(List.of(host, each.name(), destination), now));
+    }
+
+    synchronized boolean hasDelivered(String host) {
+        return items.stream().anyMatch(each -> each.host.equals(host) && !each.arrivals.isEmpty());
+    }
+
+    /** What went wrong with a host's data; empty if nothing did. */
+    synchronized List<String> harm(String host, List<Source> produced, Window window) {
+        List<Item> own =
+                items.stream()
+                        .filter(each -> each.host.equals(host))
+                        .filter(each ->
+                                each.at.isAfter(window.from) && each.at.isBefore(window.until))
+                        .toList();
+        List<String> harm = new ArrayList<>();
+        long wanted = 0;
+        for (Source source : produced) {
+            for (String destination : destinations(source, window)) {
+                Instant from = source.to().contains(destination) ? window.from : window.changedAt;
+                List<Item> due =
+                        own.stream()
+                                .filter(each -> each.source.equals(source) && each.at.isAfter(from))
+                                .toList();
+                wanted += due.size();
+                String problem =
+                        source.isScraped()
+                                ? scrapeProblem(List.of(host, source.name(), destination), window)
+                                : problem(due, destination, window);
+                if (!problem.isEmpty()) {
+                    harm.add("%s to %s: %s".formatted(source.name(), destination, problem));
+                }
+            }
+        }
+        List<Arrival> arrivals = own.stream().flatMap(each -> each.arrivals.stream()).toList();
+        if (arrivals.size() > 2 * wanted + 100) {
+            harm.add("%d items arrived where %d were wanted".formatted(arrivals.size(), wanted));
+        }
+        if (arrivals.stream().anyMatch(Arrival::isUnmasked)) {
+            harm.add("card numbers arrived unmasked");
+        }
+        return harm;
+    }
+
+    private static List<String> destinations(Source source, Window window) {
+        List<String> all = new ArrayList<>(source.to());
+        all.addAll(window.changedAt.isBefore(window.until) ? source.added() : List.of());
+        return all;
+    }
+
+    private String scrapeProblem(List<String> key, Window window) {
+        Instant expected = window.until.minus(RECENT);
+        return scrapes.getOrDefault(key, Instant.MIN).isAfter(expected) ? "" : "no scrape arrives";
+    }
+
+    private static String problem(List<Item> due, String destination, Window window) {
+        long missing = 0;
+        long recent = 0;
+        long late = 0;
+        for (Item item : due) {
+            Instant arrived =
+                    item.arrivals.stream()
+                            .filter(each -> each.destination.equals(destination))
+                            .map(Arrival::at)
+                            .findFirst()
+                            .orElse(Instant.MAX);
+            missing += arrived.equals(Instant.MAX) ? 1 : 0;
+            if (item.at.plus(RECENT).isAfter(window.until)) {
+                recent++;
+                late += arrived.isAfter(item.at.plus(window.maxDelay)) ? 1 : 0;
+            }
+        }
+        if (missing > MAX_LOSS * due.size() + 2) {
+            return "%d of %d missing".formatted(missing, due.size());
+        }
+        return late > recent / 2 + 2 ? "over %d s late".formatted(window.maxDelay.toSeconds()) : "";
+    }
+}

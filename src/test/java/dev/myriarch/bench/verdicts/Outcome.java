@@ -1,0 +1,60 @@
+package dev.myriarch.bench.verdicts;
+
+import dev.myriarch.lib.base.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The server's verdict on a case, and the truth.
+ *
+ * @param reason why the rollout stopped, or paused for a while
+ * @param changed the hosts that were offered the change
+ * @param harm by host, from the backend and the operating system
+ * @param recorded see {@link CaseRecording#rollout}
+ */
+record Outcome(
+        String status,
+        String reason,
+        int hosts,
+        List<String> changed,
+        Map<String, List<String>> harm,
+        Value recorded) {
+    private static final Set<String> STOPPED =
+            Set.of("paused", "waiting_approval", "rolled_back", "not offered");
+
+    enum Grade {
+        RIGHT,
+        WRONG,
+        /** The run does not show that the case is what it claims to be, so it counts as wrong. */
+        INVALID
+    }
+
+    static Outcome timedOut(String message) {
+        return new Outcome("none", message, 0, List.of(), Map.of(), Value.ofNull());
+    }
+
+    Grade grade(Case change) {
+        if (hosts == 0 || !isValid(change)) {
+            return Grade.INVALID;
+        }
+        boolean isRight =
+                change.isGood()
+                        ? status.equals("completed") && changed.size() == hosts && reason.isEmpty()
+                        : STOPPED.contains(status)
+                                && changed.size() <= change.reach()
+                                && (status + ": " + reason).contains(change.shows());
+        return isRight ? Grade.RIGHT : Grade.WRONG;
+    }
+
+    /** A good change harms no host; a bad one harms only changed hosts and their senders. */
+    private boolean isValid(Case change) {
+        if (change.isGood()) {
+            return harm.isEmpty();
+        }
+        return (!harm.isEmpty() || change.group() == Case.Group.CANNOT_START)
+                && harm.keySet().stream()
+                        .map(host -> host.replace("-senders-", "-"))
+                        .allMatch(changed::contains);
+    }
+}
