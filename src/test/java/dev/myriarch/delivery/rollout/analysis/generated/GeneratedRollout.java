@@ -1,0 +1,161 @@
+package dev.myriarch.delivery.rollout.analysis.generated;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
+import dev.myriarch.delivery.rollout.analysis.Analyzer;
+import dev.myriarch.delivery.rollout.analysis.RoundInput;
+import dev.myriarch.delivery.rollout.analysis.RoundResult;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs one scenario through the real {@link Analyzer}. It stands in for the engine: it starts the
+ * targets that a round has released, and begins a wave when the one before is settled. One failed
+ * target stops the rollout, as in the default policy. Not thread-safe.
+ */
+final class GeneratedRollout {
+    /** Nobody answers a pause, and a rollout that has not completed by then counts as stuck. */
+    private static final double MAX_SECONDS = 3 * 3_600;
+
+    private final Scenario scenario;
+    private final GeneratedFleet fleet;
+    private final Analyzer analyzer;
+    private final List<WaveTime> waves = new ArrayList<>();
+    private Analysis analysis = Analysis.begin(Scenario.at(0), List.of());
+    private double now;
+    private int wave;
+    private double waveStart;
+    private double slowestRestart;
+
+    enum End {
+        /** A finding paused the rollout, or failed a target. */
+        STOPPED,
+        /** The rollout completed, and a regression was reported. */
+        REPORTED,
+        COMPLETED,
+        STUCK
+    }
+
+    /**
+     * @param finding for a fault, one about that fault unless another stopped the rollout first
+     */
+    record Result(
+            Scenario scenario,
+            End end,
+            Optional<CheckFinding> finding,
+            double seconds,
+            int wave,
+            List<WaveTime> waves) {
+        /** Whether the finding is about the planted fault. */
+        boolean isFound() {
+            return finding.filter(each -> isAboutFault(scenario.change(), each, seconds))
+                    .isPresent();
+        }
+    }
+
+    /**
+     * @param extraIntervals how much longer it took than it does at best with release 6ad05f5a
+     */
+    record WaveTime(int wave, int agents, double extraIntervals) {}
+
+    GeneratedRollout(Scenario scenario) {
+        this.scenario = scenario;
+        fleet = new GeneratedFleet(scenario);
+        analyzer = new Analyzer(fleet, scenario.change().isVersion());
+    }
+
+    private static boolean isAboutFault(Change change, CheckFinding finding, double time) {
+        return time >= change.delay() && change.kind().isFoundBy(finding.subject().code());
+    }
+
+    Result run(Duration watch) {
+        for (boolean isOver = false; !isOver; isOver = advance()) {
+            round(RoundInput.Mode.ONE_FIRST);
+            if (finding().isPresent() || now > MAX_SECONDS) {
+                return result(finding().isPresent() ? End.STOPPED : End.STUCK);
+            }
+        }
+        for (double end = now + watch.toSeconds(); now < end; ) {
+            now += Scenario.INTERVAL;
+            round(RoundInput.Mode.WATCH);
+            if (finding().isPresent()) {
+                return result(End.REPORTED);
+            }
+        }
+        return result(End.COMPLETED);
+    }
+
+    private void round(RoundInput.Mode mode) {
+        fleet.setTime(now);
+        RoundResult result = analyzer.run(input(mode));
+        analysis = result.analysis();
+        result.targets().forEach(fleet::apply);
+    }
+
+    private RoundInput input(RoundInput.Mode mode) {
+        RoundInput.Settings settings =
+                new RoundInput.Settings(
+                        DataFlowRules.DEFAULT,
+                        Duration.ofSeconds(Scenario.INTERVAL),
+                        Duration.ofSeconds(scenario.policy().bakeSeconds()),
+                        mode);
+        return new RoundInput(settings, analysis, wave, Instant.EPOCH, Scenario.at(now));
+    }
+
+    private Optional<CheckFinding> finding() {
+        return analysis.findings().stream()
+                .min(Comparator.comparing(each -> !isAboutFault(scenario.change(), each, now)));
+    }
+
+    /** Goes to the time of the next round; true if the rollout has completed. */
+    private boolean advance() {
+        List<AnalyzedTarget> targets = fleet.targets();
+        List<AnalyzedTarget> own = targets.stream().filter(each -> each.wave() == wave).toList();
+        if (own.stream().noneMatch(each -> each.state().status().isOpen())
+                && analysis.progress().pending() == 0) {
+            waves.add(
+                    new WaveTime(
+                            wave,
+                            own.size(),
+                            (now - waveStart - released(own.size())) / Scenario.INTERVAL));
+            if (targets.getLast().wave() == wave) {
+                return true;
+            }
+            wave++;
+            waveStart = now;
+            slowestRestart = 0;
+            analysis = analysis.restarted(List.of(), Scenario.at(now));
+            return false;
+        }
+        long running = own.stream().filter(each -> each.state().status().isRunning()).count();
+        for (AnalyzedTarget each : own) {
+            if (each.state().status() == TargetStatus.PENDING
+                    && analysis.release().allows(each.agent(), wave)
+                    && running++ < scenario.policy().maxConcurrent()) {
+                slowestRestart = Math.max(slowestRestart, fleet.start(each.agent()));
+            }
+        }
+        now = Duration.between(Scenario.at(0), analysis.schedule().nextAt()).toMillis() / 1000.0;
+        return false;
+    }
+
+    /**
+     * Release 6ad05f5a passed an agent at the end of its bake time if a report showed data flowing,
+     * and otherwise two intervals later. This is the first case, for all agents of the wave.
+     */
+    private double released(int agents) {
+        return Math.ceilDiv(agents, scenario.policy().maxConcurrent())
+                * (slowestRestart + scenario.policy().bakeSeconds());
+    }
+
+    private Result result(End end) {
+        return new Result(scenario, end, finding(), now, wave, waves);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.myriarch.delivery.rollout.analysis.generated;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One generated rollout: a fleet, its policy, a change, and what else happens meanwhile. An even
+ * seed has a fault and an odd one a harmless change; both are drawn from the same fleets.
+ *
+ * @param skew standard deviation of the logarithm of a source's rate over the hosts
+ */
+record Scenario(
+        long seed,
+        int agents,
+        double skew,
+        Policy policy,
+        Pipelines before,
+        Change change,
+        Disturbances disturbances) {
+    /** Seconds between two reports: the default. */
+    static final int INTERVAL = 30;
+
+    private static final int MAX_AGENTS = 200;
+
+    /**
+     * @param percents of the fleet that has the change after each wave; 0 for one agent
+     */
+    record Policy(List<Integer> percents, int bakeSeconds, int maxConcurrent) {
+        /** The built-in policy, that of {@code myrctl init}, and two others. */
+        static final List<Policy> ALL =
+                List.of(
+                        new Policy(List.of(100), 60, 50),
+                        new Policy(List.of(0, 10, 100), 120, 50),
+                        new Policy(List.of(0, 100), 60, Integer.MAX_VALUE),
+                        new Policy(List.of(5, 25, 100), 300, Integer.MAX_VALUE));
+    }
+
+    static Scenario of(long seed) {
+        Draws draws = new Draws(seed);
+        List<ChangeKind> kinds =
+                Stream.of(ChangeKind.values())
+                        .filter(each -> each.isFault() == (seed % 2 == 0))
+                        .toList();
+        Pipelines before = Pipelines.draw(draws);
+        return new Scenario(
+                seed,
+                (int) draws.logBetween(1, MAX_AGENTS + 1),
+                draws.between(0, 1.5),
+                draws.oneOf(Policy.ALL),
+                before,
+                Change.draw(draws, kinds.get(Math.floorMod(seed / 2, kinds.size())), before),
+                Disturbances.draw(draws, before));
+    }
+
+    /** Seconds since the commit on the server's clock. */
+    static Instant at(double time) {
+        return Instant.ofEpochMilli(1_777_636_800_000L + Math.round(time * 1000));
+    }
+}
