@@ -6232,6 +6232,7 @@ components:
         hosts:
           type: array
           items: {$ref: "#/components/schemas/EvidenceHost"}
+        analysis: {$ref: "#/components/schemas/RolloutAnalysis"}
     EvidenceWave:
       type: object
       required: [name, status, requireApproval]

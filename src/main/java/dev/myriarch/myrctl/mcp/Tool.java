@@ -76,13 +76,14 @@ enum Tool {
             about("branch", "Name of the branch")),
     ROLLOUTS(
             Operation.LIST_ROLLOUTS,
-            "Lists rollouts, latest first, and which of them wait for a person.",
+            "Lists rollouts, latest first, which of them wait for a person, and which were followed by a regression.",
             about("fleet", "Only rollouts of this fleet"),
             about("status", "Only rollouts with this status"),
             about("active", "true: only unfinished rollouts")),
     ROLLOUT(
             Operation.GET_ROLLOUT,
-            "One rollout with its waves. The waiting field says why it is blocked, since"
+            "One rollout with its waves. The analysis field has the verdict of the canary analysis: each finding with hosts and measured values, and what is unproven."
+                    + " stillChanged names the hosts that run a stopped change. The waiting field says why it is blocked, since"
                     + " when, and what will unblock it.",
             about("id", "Id of the rollout")),
     ROLLOUT_AGENTS(
@@ -131,7 +132,7 @@ enum Tool {
     /** More than that nobody reads, and an assistant forgets what it was asked. */
     private static final Parameter.Whole PAGE = new Parameter.Whole(1, 50);
 
-    /** The latest points of an agent's data flow. */
+    /** The latest points of an agent's data flow, and of a finding's series. */
     private static final int MAX_HISTORY = 5;
 
     /** What fleets use, then what may concern anybody, then the rest. */
@@ -183,19 +184,51 @@ enum Tool {
      * changes, and the one that matters must not be among those.
      */
     Value arranged(Value answer) {
-        if (this == TOP_AGENT) {
-            List<Value> history = answer.at("history").elementsOrEmpty();
-            Map<String, Value> flow = new LinkedHashMap<>(answer.entriesOrEmpty());
-            flow.put(
-                    "history",
-                    new Value.Sequence(
-                            history.subList(
-                                    Math.max(0, history.size() - MAX_HISTORY), history.size())));
-            return new Value.Mapping(flow);
+        return switch (this) {
+            case TOP_AGENT -> withLatest(answer, "history");
+            case ROLLOUT -> verdictFirst(answer);
+            case WHAT_BREAKS -> byConcern(answer);
+            default -> answer;
+        };
+    }
+
+    private static Value withLatest(Value object, String list) {
+        List<Value> points = object.at(list).elementsOrEmpty();
+        return with(
+                object,
+                list,
+                points.subList(Math.max(0, points.size() - MAX_HISTORY), points.size()));
+    }
+
+    private static Value with(Value object, String list, List<Value> elements) {
+        Map<String, Value> fields = new LinkedHashMap<>(object.entriesOrEmpty());
+        fields.put(list, new Value.Sequence(elements));
+        return new Value.Mapping(fields);
+    }
+
+    /** A long object loses its last fields too. */
+    private static Value verdictFirst(Value rollout) {
+        Map<String, Value> all = rollout.entriesOrEmpty();
+        Map<String, Value> fields = new LinkedHashMap<>();
+        for (String name : List.of("id", "status", "analysis", "stillChanged", "waiting")) {
+            if (all.containsKey(name)) {
+                fields.put(name, rollout.at(name));
+            }
         }
-        if (this != WHAT_BREAKS) {
-            return answer;
-        }
+        fields.putAll(all);
+        fields.computeIfPresent(
+                "analysis",
+                (_, analysis) ->
+                        with(
+                                analysis,
+                                "findings",
+                                analysis.at("findings").elementsOrEmpty().stream()
+                                        .map(each -> withLatest(each, "series"))
+                                        .toList()));
+        return new Value.Mapping(fields);
+    }
+
+    private static Value byConcern(Value answer) {
         JsonObject comparison = JsonObject.ofStored(answer, "the comparison");
         Map<String, Value> fields = new LinkedHashMap<>(comparison.entries());
         for (String list : List.of("breakingChanges", "deprecations")) {

@@ -121,6 +121,17 @@ public final class VerifyCommand implements Callable<Integer> {
                                                 ResponseFields.text(evidence, "toRef"),
                                                 ResponseFields.text(evidence, "status")),
                                 "hosts: %d %s".formatted(hosts.size(), ends)));
+        if (ResponseFields.at(evidence, "analysis").isPresent()) {
+            lines.add(
+                    "verdict: %s, %s"
+                            .formatted(
+                                    ResponseFields.text(evidence, "analysis.result"),
+                                    ResponseFields.text(evidence, "analysis.text")));
+            evidence.at("analysis")
+                    .at("unproven")
+                    .textsOrEmpty()
+                    .forEach(part -> lines.add("unproven: " + part));
+        }
         for (Value decision : ResponseFields.list(evidence, "decisions")) {
             String name = ResponseFields.text(decision, "actorName");
             lines.add(

@@ -10,7 +10,7 @@ import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.decision.Checks;
 import dev.myriarch.delivery.rollout.decision.FindingTexts;
-import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.Plural;
@@ -32,9 +32,9 @@ final class AnalysisBodies {
      *
      * @param names of principals by their references
      */
-    static Optional<RolloutAnalysisDto> of(RolloutView view, Map<String, String> names) {
-        Rollout rollout = view.rollout();
-        List<Checks.Named> checks = Checks.of(view);
+    static Optional<RolloutAnalysisDto> of(
+            Rollout rollout, PolicySnapshot policy, Map<String, String> names) {
+        List<Checks.Named> checks = Checks.of(rollout, policy);
         if (checks.isEmpty()) {
             return Optional.empty();
         }

@@ -71,7 +71,8 @@ record EvidenceBodies(
                         .toList(),
                 artifacts,
                 decisions.stream().map(this::decision).toList(),
-                hosts(changes));
+                hosts(changes),
+                AnalysisBodies.of(rollout, PolicyJson.read(rollout.policy()), names));
     }
 
     private List<EvidenceHostDto> hosts(List<RolloutTarget.Refs> changes) {

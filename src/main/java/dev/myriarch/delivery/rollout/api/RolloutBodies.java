@@ -144,7 +144,7 @@ public final class RolloutBodies {
                 waiting.rollout().map(RolloutBodies::waiting),
                 estimate.map(RolloutBodies::estimate),
                 ActionRules.actions(view, person).stream().map(RolloutBodies::action).toList(),
-                AnalysisBodies.of(view, names),
+                AnalysisBodies.of(rollout, view.policy(), names),
                 changed.map(
                         each -> new ChangedHostsDto(each.agents(), each.hosts(), each.failed())));
     }

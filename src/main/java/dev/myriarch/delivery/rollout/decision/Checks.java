@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.flow.FlowFinding;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,15 +28,14 @@ public final class Checks {
     public record Named(String name, String kind, Optional<Integer> wave, Check check) {}
 
     /** The data flow check first, then those of the waves that have agents. */
-    public static List<Named> of(RolloutView view) {
-        Rollout rollout = view.rollout();
+    public static List<Named> of(Rollout rollout, PolicySnapshot policy) {
         List<Named> checks = new ArrayList<>();
-        if (view.checksDataFlow()) {
+        if (RolloutView.checksDataFlow(rollout, policy)) {
             checks.add(new Named(Analysis.NAME, "data_flow", Optional.empty(), dataFlow(rollout)));
         }
         for (int index = 0; index < rollout.waves().size(); index++) {
             Rollout.Wave wave = rollout.waves().get(index);
-            for (RolloutPolicy.WaveCheck declared : view.policy().waves().get(index).checks()) {
+            for (RolloutPolicy.WaveCheck declared : policy.waves().get(index).checks()) {
                 Optional<CheckState> state =
                         wave.checks().stream()
                                 .filter(each -> each.name().equals(declared.name()))

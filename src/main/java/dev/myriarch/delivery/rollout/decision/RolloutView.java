@@ -219,6 +219,10 @@ public record RolloutView(
 
     /** Whether the data flow of changed agents is analyzed. */
     public boolean checksDataFlow() {
+        return checksDataFlow(rollout, policy);
+    }
+
+    static boolean checksDataFlow(Rollout rollout, PolicySnapshot policy) {
         return policy.gates().dataFlow().enabled() && DataFlowNotes.interval(rollout).isPresent();
     }
 

@@ -95,6 +95,9 @@ final class CheckEvidenceServerTest {
             assertThat(ApiClient.text(check, "condition")).isEqualTo("ratio > 0.8");
             assertThat(ApiClient.text(check, "samples.1.verdict")).isEqualTo("fail");
             assertThat(ApiClient.at(check, "samples.1.ratio")).contains(Value.of(0.5));
+            assertThat(ApiClient.text(evidence, "analysis.result")).isEqualTo("failed");
+            assertThat(ApiClient.text(evidence, "analysis.findings.0.id"))
+                    .isEqualTo("check_failed:volume");
         }
     }
 
