@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.lib.base.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +30,8 @@ public record AdditionRequest(
         if (!name.text().equals(entry.name())) {
             words.add("--name " + name.text());
         }
-        pipelines.forEach(pipeline -> words.add("--pipeline " + quoted(pipeline)));
-        values.forEach((key, value) -> words.add("--param " + quoted(key + "=" + value)));
+        pipelines.forEach(pipeline -> words.add("--pipeline " + ShellWords.quote(pipeline)));
+        values.forEach((key, value) -> words.add("--param " + ShellWords.quote(key + "=" + value)));
         return String.join(" ", words);
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w=:/.,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

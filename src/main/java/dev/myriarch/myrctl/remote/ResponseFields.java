@@ -51,6 +51,14 @@ public final class ResponseFields {
                 .orElse(0L);
     }
 
+    public static double decimal(Value root, String path) {
+        return switch (at(root, path).orElseGet(Value::ofNull)) {
+            case Value.Int whole -> whole.value().doubleValue();
+            case Value.Decimal decimal -> decimal.value();
+            default -> 0;
+        };
+    }
+
     public static List<Value> list(Value root, String path) {
         return at(root, path).orElseGet(Value::ofNull).elementsOrEmpty();
     }

@@ -83,7 +83,8 @@ enum ResourceTable {
                             rollout -> Ellipsis.inMiddle(RolloutDescription.commit(rollout), 60))),
             wide("TO", "toRef").shownAs("TO", ShortId::ofHash),
             wide("BY", "createdBy"),
-            wide("CREATED", "createdAt")),
+            wide("CREATED", "createdAt"),
+            tableOnly(Column.of("REGRESSION", "regression", text -> Ellipsis.inMiddle(text, 80)))),
     COMMITS(
             Operation.LIST_COMMITS,
             "sha",

@@ -1,15 +1,18 @@
 package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.GoDuration;
+import dev.myriarch.lib.base.ShellWords;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
+import dev.myriarch.myrctl.view.RolloutVerdict;
 import dev.myriarch.platform.gen.Operation;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,9 +80,12 @@ public final class RolloutCommand {
                             description = "How long to watch, such as 30m (default: 24h).")
                     String timeout,
             @Mixin ActionOptions options) {
+        VerdictTracker verdicts = new VerdictTracker();
         if (!watch) {
             return options.run(
-                    cli, server -> RolloutResolver.find(server, rollout), RolloutWatch::line);
+                    cli,
+                    server -> RolloutResolver.find(server, rollout),
+                    found -> verdicts.news(found) + VerdictTracker.line(found));
         }
         try (RestClient server = options.connect(cli)) {
             String id = ResponseFields.text(RolloutResolver.find(server, rollout), "id");
@@ -90,9 +96,10 @@ public final class RolloutCommand {
                                     "the rollout has not ended",
                                     () -> {
                                         Value current = RolloutResolver.find(server, id);
-                                        String line = RolloutWatch.line(current);
-                                        if (!line.equals(last[0])) {
-                                            options.printNext(cli, current, _ -> line);
+                                        String verdict = verdicts.news(current);
+                                        String line = VerdictTracker.line(current);
+                                        if (!verdict.isEmpty() || !line.equals(last[0])) {
+                                            options.printNext(cli, current, _ -> verdict + line);
                                             last[0] = line;
                                         }
                                         return Optional.of(ResponseFields.text(current, "status"))
@@ -170,7 +177,7 @@ public final class RolloutCommand {
 
     @Command(
             name = "accept-volume-drop",
-            description = "Accepts a lower data volume for all waves of a rollout, and continues.")
+            description = "Accepts every open finding about a lower data volume.")
     int acceptVolumeDrop(@Mixin RolloutControlOptions control) {
         return control.run(
                 cli, "accept-volume-drop", Operation.ACCEPT_ROLLOUT_VOLUME_DROP, _ -> Map.of());
@@ -181,13 +188,47 @@ public final class RolloutCommand {
             description = "Accepts one finding of the analysis as intended.")
     int acceptFinding(
             @Mixin RolloutControlOptions control,
-            @Parameters(index = "1", paramLabel = "FINDING", description = "The finding's ID.")
+            @Parameters(
+                            index = "1",
+                            paramLabel = "FINDING",
+                            description = "The finding's ID, as myrctl rollout show prints it.")
                     String finding) {
         return control.run(
                 cli,
-                "accept-finding",
+                shown ->
+                        "accept \"%s\" in %s"
+                                .formatted(
+                                        acceptable(shown, finding),
+                                        OutputText.plain(ResponseFields.text(shown, "fleetName"))),
                 Operation.ACCEPT_ROLLOUT_FINDING,
                 _ -> Map.of("finding", Value.of(finding)));
+    }
+
+    /** The text of the open finding with this ID; an error that lists the open ones otherwise. */
+    private static String acceptable(Value rollout, String id) {
+        List<Value> open = new RolloutVerdict(rollout).open();
+        StringBuilder choices = new StringBuilder();
+        for (Value finding : open) {
+            if (ResponseFields.text(finding, "severity").equals("pause")) {
+                String each = ResponseFields.text(finding, "id");
+                String text = OutputText.plain(ResponseFields.text(finding, "text"));
+                if (each.equals(id)) {
+                    return text;
+                }
+                choices.append(
+                        "\n  %s  # %s".formatted(OutputText.plain(ShellWords.quote(each)), text));
+            }
+        }
+        boolean isKnown =
+                open.stream().anyMatch(each -> ResponseFields.text(each, "id").equals(id));
+        throw CommandException.negative(
+                (isKnown
+                                        ? "\"%s\" is a failure or a regression, which cannot be accepted"
+                                        : "no open finding has the ID \"%s\"")
+                                .formatted(OutputText.plain(id))
+                        + (choices.isEmpty()
+                                ? "; the rollout has no finding to accept"
+                                : "; these can be accepted:" + choices));
     }
 
     @Command(name = "override-freeze", description = "Lets a rollout continue during a freeze.")

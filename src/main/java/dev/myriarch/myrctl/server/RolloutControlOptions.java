@@ -40,11 +40,20 @@ final class RolloutControlOptions {
             String verb,
             Operation operation,
             Function<Value, Map<String, Value>> fields) {
+        return run(cli, shown -> verb + " " + RolloutWatch.line(shown), operation, fields);
+    }
+
+    /** As above, with a prompt of the action's own. */
+    int run(
+            CliContext cli,
+            Function<Value, String> prompt,
+            Operation operation,
+            Function<Value, Map<String, Value>> fields) {
         return options.run(
                 cli,
                 server -> {
                     Value before = RolloutResolver.toControl(server, rollout);
-                    confirmation.ask(cli, "%s %s".formatted(verb, RolloutWatch.line(before)));
+                    confirmation.ask(cli, prompt.apply(before));
                     Map<String, Value> body = reason.body();
                     if (expectedStatus != null) {
                         body.put("expectedStatus", Value.of(expectedStatus));

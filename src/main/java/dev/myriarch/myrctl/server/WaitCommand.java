@@ -94,12 +94,15 @@ public final class WaitCommand {
                     : "%s has no rollout of revision %s".formatted(rollout, revision)
         };
         try (RestClient server = options.connect(cli)) {
+            VerdictTracker verdicts = new VerdictTracker();
             Supplier<Optional<End>> poll =
                     () ->
                             find(server, rollout, revision)
                                     .flatMap(found -> {
                                         String status = ResponseFields.text(found, "status");
-                                        String line = RolloutWatch.line(found);
+                                        String line = VerdictTracker.line(found);
+                                        cli.out().print(verdicts.news(found));
+                                        cli.out().flush();
                                         unmet[0] =
                                                 "the rollout is not %s; %s"
                                                         .formatted(statuses, line);

@@ -109,7 +109,7 @@ public final class FlowTables {
                 row ->
                         ResponseFields.text(row, "kind").equals(kind)
                                 ? "-"
-                                : rate(number(row, field)));
+                                : rate(ResponseFields.decimal(row, field)));
     }
 
     private static List<Column> withTotals(List<Column> first) {
@@ -128,7 +128,7 @@ public final class FlowTables {
 
     private static double total(Value item, String field) {
         return ResponseFields.list(item, "totals.signals").stream()
-                .mapToDouble(signal -> number(signal, field))
+                .mapToDouble(signal -> ResponseFields.decimal(signal, field))
                 .sum();
     }
 
@@ -149,24 +149,18 @@ public final class FlowTables {
     }
 
     private static String queue(Value figures) {
-        long capacity = Math.round(number(figures, "queueCapacity"));
-        return capacity == 0 ? "-" : Math.round(number(figures, "queueSize")) + "/" + capacity;
+        long capacity = Math.round(ResponseFields.decimal(figures, "queueCapacity"));
+        return capacity == 0
+                ? "-"
+                : Math.round(ResponseFields.decimal(figures, "queueSize")) + "/" + capacity;
     }
 
     /** In millicores. */
     private static String cpu(Value item) {
-        return Math.round(number(item, "totals.cpuCores") * 1_000) + "m";
+        return Math.round(ResponseFields.decimal(item, "totals.cpuCores") * 1_000) + "m";
     }
 
     private static String memory(Value item) {
-        return Math.round(number(item, "totals.memoryBytes") / MEBIBYTE) + "Mi";
-    }
-
-    private static double number(Value item, String path) {
-        return switch (ResponseFields.at(item, path).orElseGet(Value::ofNull)) {
-            case Value.Int whole -> whole.value().doubleValue();
-            case Value.Decimal decimal -> decimal.value();
-            default -> 0;
-        };
+        return Math.round(ResponseFields.decimal(item, "totals.memoryBytes") / MEBIBYTE) + "Mi";
     }
 }

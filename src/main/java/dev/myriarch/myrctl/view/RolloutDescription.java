@@ -14,6 +14,7 @@ public final class RolloutDescription {
      */
     public static String of(Value rollout, List<Value> failed) {
         DescriptionBuilder out = new DescriptionBuilder(rollout);
+        RolloutVerdict verdict = new RolloutVerdict(rollout);
         out.field("ID", out.text("id"));
         out.field("Fleet", out.text("fleetName"));
         out.field("Kind", kind(rollout), out.text("expedited").equals("true") ? "expedited" : "");
@@ -33,16 +34,18 @@ public final class RolloutDescription {
                 "Reason",
                 out.text("statusReason").equals(out.text("waiting.text"))
                         ? ""
-                        : out.text("statusReason"));
+                        : verdict.withReferences(out.text("statusReason")));
         out.field(
                 "Agents",
                 progress(rollout) + " done",
                 out.phrase("%s failed", "counts.failed"),
                 out.phrase("%s skipped", "counts.skipped"),
                 out.phrase("%s rolled back", "counts.rolledBack"));
-        out.field("Most common error", out.text("failures.mostCommonError"));
-        out.field("Waiting", out.text("waiting.text"));
-        out.field("Next", out.text("waiting.next"));
+        out.field(
+                "Most common error", verdict.withReferences(out.text("failures.mostCommonError")));
+        out.field("Waiting", verdict.withReferences(out.text("waiting.text")));
+        out.field("Next", verdict.open().isEmpty() ? out.text("waiting.next") : "");
+        out.field("Watched for regressions", watch(out.text("analysis.watchedUntil")));
         List<Value> waves = out.list("waves");
         out.table(
                 "Waves",
@@ -53,20 +56,32 @@ public final class RolloutDescription {
                 Column.of("FAILED", "counts.failed"),
                 Column.of("SKIPPED", "counts.skipped"),
                 Column.of("APPROVED BY", "approvedByName"));
-        out.lines("Checks", waves.stream().flatMap(wave -> checks(wave).stream()).toList());
+        out.lines(
+                "Checks",
+                waves.stream()
+                        .flatMap(wave -> checks(wave).stream())
+                        .map(verdict::withReferences)
+                        .toList());
         out.table(
                 "Failed agents",
                 failed,
                 Column.of("HOST", "hostname"),
                 Column.of("ID", "agentId", ShortId::of),
-                Column.of("ERROR", "lastError"));
+                Column.of("ERROR", "lastError", verdict::withReferences));
         out.table(
                 "Newly needed on the hosts",
                 out.list("newReferences"),
                 Column.of("REFERENCE", "reference"),
                 Column.of("AGENTS", "agents"));
         out.issues("warnings");
-        return out.toString();
+        String lead = verdict.text();
+        return lead.isEmpty() ? out.toString() : lead + "\n" + out;
+    }
+
+    /** Empty once the watch has ended. */
+    private static String watch(String until) {
+        String left = Durations.until(until);
+        return left.isEmpty() || left.equals("0s") ? "" : "another " + left;
     }
 
     /** {@code revert} and {@code restart} are kinds for users; the API calls them a purpose. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.bench.verdicts.Traffic;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
@@ -71,13 +72,44 @@ class DataFlowCheckScenarioTest {
             Value statement =
                     Json.read(Base64.getDecoder().decode(ApiClient.text(evidence, "payload")));
             assertThat(ApiClient.at(statement, "predicate.waves.0.dataFlow")).contains(flow);
+            assertThat(ApiClient.text(statement, "predicate.analysis.result")).isEqualTo("failed");
+            assertThat(myrctl(server, "rollout show web").out())
+                    .startsWith("Verdict: failed, 1 open finding")
+                    .containsOnlyOnce("401 Unauthorized")
+                    .containsPattern("Still running the change: web-\\d \\(1 failed\\)");
 
             commit(KEY, "300ms");
 
             Value completed = rollouts.await("web", "completed");
             assertThat(ApiClient.text(completed, "waves.0.dataFlow.state")).isEqualTo("passed");
             assertThat(ApiClient.text(completed, "waves.1.dataFlow.state")).isEqualTo("passed");
+            assertThat(myrctl(server, "rollout watch web").out()).startsWith("Verdict: passed");
+
+            commit(KEY, "300ms", "debug");
+
+            rollouts.await("web", "paused");
+            acceptThePrintedFinding(server);
         }
+    }
+
+    private void acceptThePrintedFinding(DevServer server) {
+        String paused = myrctl(server, "wait rollout web --for=paused").out();
+        String command = paused.replaceFirst("(?s).*If intended: +myrctl ([^\\n]+).*", "$1");
+        CommandRun wrong = myrctl(server, "rollout accept-finding web vanished");
+        assertThat(wrong.exitCode()).isEqualTo(1);
+        assertThat(wrong.err()).contains("\n  vanished:exporter:otlp_http/gateway:logs  # ");
+
+        CommandRun accepted = myrctl(server, command + " --yes");
+        assertThat(accepted.out()).as(accepted.transcript()).startsWith("web: running");
+        assertThat(myrctl(server, "rollout watch web --timeout=2m").out())
+                .contains("Accepted by ", "web: completed");
+    }
+
+    private CommandRun myrctl(DevServer server, String arguments) {
+        return CommandRun.in(
+                folder,
+                Map.of("MYRCTL_SERVER", server.url().toString(), "MYRCTL_TOKEN", server.apiToken()),
+                arguments.split(" "));
     }
 
     private static boolean hasHistory(ApiClient api, int host) {
@@ -105,6 +137,10 @@ class DataFlowCheckScenarioTest {
     }
 
     private void commit(String key, String batchTimeout) throws IOException {
+        commit(key, batchTimeout, "otlp_http/gateway");
+    }
+
+    private void commit(String key, String batchTimeout, String exporter) throws IOException {
         String objects =
                 """
                 apiVersion: myriarch.dev/v1alpha1
@@ -118,12 +154,13 @@ class DataFlowCheckScenarioTest {
                       batch: {timeout: %s}
                     exporters:
                       otlp_http/gateway: {endpoint: "${env:BACKEND}", headers: {api-key: "%s"}}
+                      debug: {}
                     service:
                       telemetry:
                         metrics:
                           readers: [{pull: {exporter: {prometheus: {host: 127.0.0.1, port: "${env:METRICS_PORT}"}}}}]
                       pipelines:
-                        logs: {receivers: [otlp], processors: [batch], exporters: [otlp_http/gateway]}
+                        logs: {receivers: [otlp], processors: [batch], exporters: [%s]}
                 ---
                 apiVersion: myriarch.dev/v1alpha1
                 kind: RolloutPolicy
@@ -135,7 +172,7 @@ class DataFlowCheckScenarioTest {
                 metadata: {name: web}
                 spec: {selector: {}, blueprint: web, selfTelemetry: {enabled: true, interval: 5s}}
                 """
-                        .formatted(batchTimeout, key);
+                        .formatted(batchTimeout, key, exporter);
         Path part = Files.writeString(folder.resolve("web.part"), objects);
         Files.move(part, folder.resolve("repository/web.yaml"), StandardCopyOption.ATOMIC_MOVE);
     }

@@ -1,0 +1,34 @@
+package dev.myriarch.myrctl.server;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.view.RolloutVerdict;
+import java.util.List;
+import java.util.Set;
+
+/** Lets a command that polls a rollout print each verdict once. Confined to one thread. */
+final class VerdictTracker {
+    /** In these statuses the result changes with every wave, so only findings are news. */
+    private static final Set<String> MOVING = Set.of("pending", "running");
+
+    private List<?> printed = List.of();
+
+    /** The rollout's verdict with a line end; empty if it is no news. */
+    String news(Value rollout) {
+        RolloutVerdict verdict = new RolloutVerdict(rollout);
+        if (verdict.open().isEmpty() && MOVING.contains(ResponseFields.text(rollout, "status"))) {
+            printed = List.of();
+            return "";
+        }
+        if (verdict.identity().equals(printed)) {
+            return "";
+        }
+        printed = verdict.identity();
+        return verdict.text();
+    }
+
+    /** The status line that follows a verdict: it refers to the findings by their numbers. */
+    static String line(Value rollout) {
+        return new RolloutVerdict(rollout).withReferences(RolloutWatch.line(rollout));
+    }
+}

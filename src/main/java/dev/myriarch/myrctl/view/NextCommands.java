@@ -1,0 +1,119 @@
+package dev.myriarch.myrctl.view;
+
+import dev.myriarch.lib.base.ShellWords;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The commands that answer a rollout's findings, ready to paste into a shell. They name the rollout
+ * by its ID, because a fleet can have two. Only actions that the server allows now are offered.
+ */
+final class NextCommands {
+    private NextCommands() {}
+
+    /**
+     * @param open the open findings
+     * @return a title and one line for each command; empty if there is nothing to do
+     */
+    static List<String> of(Value rollout, List<Value> open) {
+        List<String> severities =
+                open.stream().map(each -> ResponseFields.text(each, "severity")).toList();
+        String status = ResponseFields.text(rollout, "status");
+        boolean hasFailures =
+                severities.contains("fail") || ResponseFields.number(rollout, "counts.failed") > 0;
+        boolean isStopped = ResponseFields.at(rollout, "stillChanged").isPresent();
+        List<List<String>> rows = new ArrayList<>();
+        if (!open.isEmpty() || (hasFailures && isStopped)) {
+            add(
+                    rows,
+                    command(rollout, "rollback", "rollback", ""),
+                    "undo the change on every host");
+            if (hasFailures) {
+                add(
+                        rows,
+                        command(rollout, "retry-failed", "retry", ""),
+                        "try again after repairing a host or backend");
+            }
+        }
+        if (severities.contains("regression")) {
+            add(rows, revert(rollout, "regression"), "undo the change, in waves");
+        } else if (status.equals("aborted")
+                && ResponseFields.number(rollout, "stillChanged.agents") > 0) {
+            add(rows, revert(rollout, "aborted"), "undo the change, in waves");
+        }
+        List<String> lines = new ArrayList<>();
+        TextTable.of(rows).lines().forEach(line -> lines.add("  " + line));
+        if (!lines.isEmpty()) {
+            lines.addFirst(status.equals("paused") ? "Next, commit a fix or run:" : "Next:");
+        }
+        return lines;
+    }
+
+    /** Empty if the rollout accepts no finding now. */
+    static String accept(Value rollout, Value finding) {
+        String id = ShellWords.quote(ResponseFields.text(finding, "id"));
+        return command(rollout, "accept-finding", "accept-finding", " " + id);
+    }
+
+    private static void add(List<List<String>> rows, String command, String purpose) {
+        if (!command.isEmpty()) {
+            rows.add(List.of(command, "# " + purpose));
+        }
+    }
+
+    private static String command(Value rollout, String action, String verb, String argument) {
+        return ResponseFields.list(rollout, "actions").stream()
+                .filter(each -> ResponseFields.text(each, "action").equals(action))
+                .filter(each -> isTrue(each, "allowed"))
+                .findFirst()
+                .map(each ->
+                        "myrctl rollout %s %s%s%s"
+                                .formatted(
+                                        verb,
+                                        id(rollout),
+                                        argument,
+                                        isTrue(each, "needsReason") ? " --reason REASON" : ""))
+                .orElse("");
+    }
+
+    /** Empty for a restart, which changes nothing that could be reverted. */
+    private static String revert(Value rollout, String cause) {
+        String fleet = ShellWords.quote(ResponseFields.text(rollout, "fleetName"));
+        String reason = " --reason '%s: rollout %s'".formatted(cause, id(rollout));
+        return switch (RolloutDescription.kind(rollout)) {
+            case "restart" -> "";
+            case "version" ->
+                    word(rollout, "gitCommit")
+                            .filter(_ -> ResponseFields.text(rollout, "origin").equals("gitops"))
+                            .map(commit -> "git revert " + commit)
+                            .or(() ->
+                                    word(rollout, "fromRef")
+                                            .map(version ->
+                                                    "myrctl fleet set-version %s %s%s"
+                                                            .formatted(fleet, version, reason)))
+                            .orElse("");
+            default ->
+                    "myrctl fleet revert "
+                            + fleet
+                            + word(rollout, "previousRevision").map(" --to "::concat).orElse("")
+                            + reason;
+        };
+    }
+
+    private static Optional<String> word(Value rollout, String path) {
+        return Optional.of(ResponseFields.text(rollout, path))
+                .filter(text -> !text.isEmpty())
+                .map(text -> ShellWords.quote(ShortId.ofHash(text)));
+    }
+
+    private static String id(Value rollout) {
+        return ShellWords.quote(ShortId.of(ResponseFields.text(rollout, "id")));
+    }
+
+    private static boolean isTrue(Value value, String field) {
+        return value.at(field).equals(Value.of(true));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.myriarch.myrctl.view;
+
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The verdict of a rollout's analysis as text: each open finding once, what is unproven, which
+ * hosts still run the change, and the commands that an operator can run next. Immutable.
+ */
+public final class RolloutVerdict {
+    private static final String NUMBER = "\\d[\\d.]*+";
+
+    private final Value rollout;
+    private final List<Value> open;
+
+    public RolloutVerdict(Value rollout) {
+        this.rollout = rollout;
+        open =
+                ResponseFields.list(rollout, "analysis.findings").stream()
+                        .filter(each -> !isAccepted(each))
+                        .toList();
+    }
+
+    private static boolean isAccepted(Value finding) {
+        return ResponseFields.at(finding, "acceptedAt").isPresent();
+    }
+
+    /** The findings that no operator has accepted, the most severe first. */
+    public List<Value> open() {
+        return open;
+    }
+
+    /** Empty if the rollout has no checks and has not stopped. */
+    public String text() {
+        List<String> lines = new ArrayList<>();
+        if (ResponseFields.at(rollout, "analysis").isPresent()) {
+            lines.add("Verdict: " + headline());
+        }
+        for (int index = 0; index < open.size(); index++) {
+            lines.add("Finding %d: %s".formatted(index + 1, field(open.get(index), "text")));
+            FindingDescription.of(rollout, open.get(index))
+                    .lines()
+                    .forEach(line -> lines.add("  " + line));
+        }
+        for (Value finding : ResponseFields.list(rollout, "analysis.findings")) {
+            if (isAccepted(finding)) {
+                String name = field(finding, "acceptedByName");
+                lines.add(
+                        "Accepted by %s: %s"
+                                .formatted(
+                                        name.isEmpty() ? field(finding, "acceptedBy") : name,
+                                        field(finding, "text")));
+            }
+        }
+        for (String part : rollout.at("analysis").at("unproven").textsOrEmpty()) {
+            if (open.stream().noneMatch(each -> field(each, "text").endsWith(part))) {
+                lines.add("Unproven: " + part);
+            }
+        }
+        if (ResponseFields.at(rollout, "stillChanged").isPresent()) {
+            lines.add("Still running the change: " + stillChanged());
+        }
+        if (has("regression")) {
+            lines.add("Preceded by: " + cause());
+        }
+        lines.addAll(NextCommands.of(rollout, open));
+        return lines.stream()
+                .map(line -> OutputText.plain(line) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Equal for two verdicts that differ only in ages and measured values. */
+    public List<?> identity() {
+        return List.of(
+                field(rollout, "analysis.result"),
+                open.stream().map(each -> field(each, "id") + field(each, "agents")).toList(),
+                field(rollout, "analysis.unproven"),
+                field(rollout, "stillChanged.agents"));
+    }
+
+    /**
+     * Replaces the open findings in another text of the rollout by their numbers. The server stores
+     * such a text once and keeps measuring, so the figures in it may differ.
+     */
+    public String withReferences(String text) {
+        String shortened = text;
+        for (int index = 0; index < open.size(); index++) {
+            String finding = field(open.get(index), "text");
+            String pattern =
+                    Arrays.stream(finding.split(NUMBER, -1))
+                            .map(Pattern::quote)
+                            .collect(Collectors.joining(NUMBER));
+            // Two findings can differ in a digit alone, so an exact match goes first.
+            String reference = "finding " + (index + 1);
+            if (shortened.contains(finding)) {
+                shortened = finding.isEmpty() ? shortened : shortened.replace(finding, reference);
+            } else if (open.stream().filter(each -> field(each, "text").matches(pattern)).count()
+                    == 1) {
+                shortened = shortened.replaceAll(pattern, Matcher.quoteReplacement(reference));
+            }
+        }
+        return shortened;
+    }
+
+    private String headline() {
+        if (open.isEmpty()) {
+            return field(rollout, "analysis.result") + ", " + field(rollout, "analysis.text");
+        }
+        String findings = Plural.of(open.size(), "open finding");
+        if (has("regression")) {
+            return "regression after the rollout completed, " + findings;
+        }
+        boolean asks = !has("fail") && field(rollout, "status").equals("paused");
+        return (asks ? "needs a decision, " : "failed, ") + findings;
+    }
+
+    private boolean has(String severity) {
+        return open.stream().anyMatch(each -> field(each, "severity").equals(severity));
+    }
+
+    private String stillChanged() {
+        Value changed = rollout.at("stillChanged");
+        long failed = ResponseFields.number(changed, "failedAgents");
+        return ResponseFields.number(changed, "agents") == 0
+                ? "no host"
+                : FindingDescription.hosts(changed)
+                        + (failed == 0 ? "" : " (%d failed)".formatted(failed));
+    }
+
+    private String cause() {
+        String commit = RolloutDescription.commit(rollout);
+        if (!commit.isEmpty()) {
+            return "commit "
+                    + commit
+                    + DescriptionBuilder.around(", by %s", field(rollout, "causedBy.author"));
+        }
+        return "the %s rollout to %s"
+                .formatted(
+                        RolloutDescription.kind(rollout), ShortId.ofHash(field(rollout, "toRef")));
+    }
+
+    private static String field(Value value, String path) {
+        return ResponseFields.text(value, path);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.myriarch.myrctl.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RolloutVerdictTest {
+    private static final String LOSS =
+            """
+            {"id": "exports_fail:exporter:otlp:logs", "severity": "%s", "wave": 0, "agents": 3,
+             "hosts": ["web-1", "web-2"], "text": "otlp: 401, 98 %% of logs dropped",
+             "since": "2026-01-01T10:00:00.5Z", "unit": "percent", "before": 0, "after": 98.04,
+             "series": [{"changed": 98, "control": 0.5}, {"changed": 98}]}
+            """;
+
+    private static Value rollout(String status, String findings, String fields) {
+        return Json.read(
+                """
+                {"id": "01990000-0000-7000-8000-0000aabbccdd", "fleetName": "web", "status": "%s",
+                 "waves": [{"name": "canary"}],
+                 "actions": [{"action": "rollback", "allowed": %2$s}, {"action": "retry-failed", "allowed": %2$s},
+                             {"action": "accept-finding", "allowed": %2$s}],
+                 "analysis": {"result": "failed", "findings": [%3$s], "unproven": ["otlp/b: no traffic"]}, %4$s}
+                """
+                        .formatted(status, status.equals("paused"), findings, fields));
+    }
+
+    private static String text(String status, String findings, String fields) {
+        return new RolloutVerdict(rollout(status, findings, fields)).text();
+    }
+
+    @Test
+    void aFailureIsStatedOnceWithItsHostsRatesAndCommands() {
+        Value rollout =
+                rollout(
+                        "paused",
+                        LOSS.formatted("fail"),
+                        """
+                        "stillChanged": {"agents": 2, "hosts": ["web-1", "web-2"], "failedAgents": 2},
+                        "failures": {"mostCommonError": "otlp: 401, 98 % of logs dropped"},
+                        "waiting": {"text": "1 failed: otlp: 401, 100 % of logs dropped"}
+                        """);
+
+        assertThat(RolloutDescription.of(rollout, List.of()).replaceAll("\\(\\w+ ago\\)", "(ago)"))
+                .startsWith(
+                        """
+                        Verdict: failed, 1 open finding
+                        Finding 1: otlp: 401, 98 % of logs dropped
+                          Hosts:     web-1, web-2 and 1 more
+                          Since:     2026-01-01T10:00:00Z (ago), in wave canary
+                          Measured:  0 % before, 98 % with the change, 0.5 % on unchanged hosts
+                        Unproven: otlp/b: no traffic
+                        Still running the change: web-1, web-2 (2 failed)
+                        Next, commit a fix or run:
+                          myrctl rollout rollback aabbccdd  # undo the change on every host
+                          myrctl rollout retry aabbccdd     # try again after repairing a host or backend
+                        """)
+                .containsOnlyOnce("logs dropped")
+                .contains("1 failed: finding 1");
+    }
+
+    @Test
+    void whatAHostWroteCannotSteerTheShellOrTheTerminal() {
+        String finding =
+                """
+                {"id": "unproven:it's $(x)", "severity": "pause", "text": "a\\u001b[2Jb\\nNext:"}
+                """;
+
+        assertThat(text("paused", finding, "\"kind\": \"config\""))
+                .startsWith("Verdict: needs a decision")
+                .contains("myrctl rollout accept-finding aabbccdd 'unproven:it'\\''s $(x)'")
+                .doesNotContain("\u001b", "\nNext:", "retry");
+    }
+
+    @Test
+    void aRegressionNamesTheCommitAndTheRevertOfItsKind() {
+        String regression = LOSS.formatted("regression");
+
+        assertThat(
+                        text(
+                                "completed",
+                                regression,
+                                """
+                                "kind": "config", "previousRevision": "abc1234",
+                                "causedBy": {"sha": "def5678", "subject": "Rotate the key"}
+                                """))
+                .contains(
+                        "Preceded by: commit def5678 Rotate the key",
+                        "myrctl fleet revert web --to abc1234 --reason 'regression: rollout aabbccdd'")
+                .doesNotContain("myrctl rollout");
+        assertThat(
+                        text(
+                                "completed",
+                                regression,
+                                "\"kind\": \"version\", \"origin\": \"gitops\", \"gitCommit\": \"def5678\""))
+                .contains("git revert def5678");
+        assertThat(
+                        text(
+                                "completed",
+                                regression,
+                                "\"kind\": \"version\", \"origin\": \"ui\", \"fromRef\": \"0.149.0\""))
+                .contains("myrctl fleet set-version web 0.149.0");
+    }
+
+    @Test
+    void aRolloutWithoutChecksHasNoVerdict() {
+        assertThat(new RolloutVerdict(Json.read("{\"status\": \"completed\"}")).text()).isEmpty();
+    }
+}
