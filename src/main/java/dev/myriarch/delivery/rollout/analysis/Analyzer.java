@@ -37,11 +37,12 @@ public final class Analyzer {
                                     .map(AnalyzedTarget::configs)
                                     .toList());
         }
-        // A wave starts, and a rollout completes, only on a round that has judged every agent.
+
         boolean isMidWave =
                 input.wave() <= input.previous().release().throughWave()
                         && targets.stream()
-                                .anyMatch(each -> each.wave() <= input.wave() && each.isWaiting());
+                                .anyMatch(each ->
+                                        each.wave() <= input.wave() && each.status().isOpen());
         Round round = new Round(input, source, changes, targets);
         RoundResult result =
                 round.run(

@@ -37,9 +37,29 @@ final class Findings {
                 severity,
                 symptom.text(),
                 new CheckFinding.Extent(
-                        wave, symptom.since(), 1, host.isEmpty() ? List.of() : List.of(host)),
+                        wave,
+                        symptom.since(),
+                        1,
+                        host.isEmpty() ? List.of() : List.of(host),
+                        List.of(seen.target().agent())),
                 measurement,
                 Optional.empty());
+    }
+
+    /** Without the series, which is costly. */
+    static Measurement figures(Observation seen, Symptom.Chart chart) {
+        return measurement(seen, chart, List.of());
+    }
+
+    private static Measurement measurement(
+            Observation seen, Symptom.Chart chart, List<Measurement.Point> series) {
+        return new Measurement(
+                chart.metric().field().unit,
+                chart.before(),
+                chart.after(),
+                chart.factor(),
+                seen.target().startedAt(),
+                series);
     }
 
     static Measurement measure(
@@ -51,12 +71,9 @@ final class Findings {
                                 .last(round.millis(Comparison.WINDOW))
                                 .points());
         own.addAll(seen.after().series(chart.metric()).points());
-        return new Measurement(
-                chart.metric().field().unit,
-                chart.before(),
-                chart.after(),
-                chart.factor(),
-                seen.target().startedAt(),
+        return measurement(
+                seen,
+                chart,
                 own.subList(Math.max(0, own.size() - MAX_POINTS), own.size()).stream()
                         .map(point ->
                                 new Measurement.Point(

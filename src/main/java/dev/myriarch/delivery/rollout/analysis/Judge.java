@@ -47,7 +47,10 @@ record Judge(RoundInput round, ControlGroup control) {
         Set<String> missed = new HashSet<>();
         boolean awaitsTraffic = false;
         for (Part part : seen.scope().parts()) {
-            if (silence.isEmpty() && seen.baseline().isPresent() && isShown(seen, part, symptoms)) {
+            if (silence.isEmpty()
+                    && !round.hasDiscarded()
+                    && seen.baseline().isPresent()
+                    && isShown(seen, part, symptoms)) {
                 shown.add(part.name());
             } else if (seen.scope().canShow(part, seen.before())) {
                 missed.add(part.name());
@@ -146,7 +149,7 @@ record Judge(RoundInput round, ControlGroup control) {
                 .plus(Observation.STORE_DELAY);
     }
 
-    private static FlowSummary.Group summary(
+    private FlowSummary.Group summary(
             Observation seen, CheckResult result, List<Symptom> symptoms) {
         List<String> hosts =
                 seen.target().host().isEmpty() ? List.of() : List.of(seen.target().host());
@@ -163,6 +166,13 @@ record Judge(RoundInput round, ControlGroup control) {
         }
         if (result == CheckResult.PASSED) {
             return new FlowSummary.Group(FlowFinding.FLOWING, 1, hosts, FlowFinding.FLOWING_TEXT);
+        }
+        if (round.hasDiscarded()) {
+            return new FlowSummary.Group(
+                    FlowFinding.NO_REPORTS,
+                    1,
+                    hosts,
+                    "the server was overloaded and discarded reports");
         }
         return seen.baseline().isEmpty()
                 ? new FlowSummary.Group(

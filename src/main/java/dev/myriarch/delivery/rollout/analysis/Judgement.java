@@ -28,6 +28,11 @@ record Judgement(
         return symptoms.stream().anyMatch(each -> each.grade() == Symptom.Grade.SUSPECTED);
     }
 
+    /** An agent that has never reported is no sign against the change. */
+    boolean hasGoneSilent(Observation seen) {
+        return isSilent() && !seen.history().isEmpty();
+    }
+
     boolean isSilent() {
         return symptoms.stream()
                 .anyMatch(each -> each.subject().code() == FindingCode.REPORTS_STOPPED);

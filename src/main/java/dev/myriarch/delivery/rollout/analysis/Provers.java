@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.check.StartPermit;
+import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
@@ -41,6 +42,9 @@ record Provers(
     /** Targets of proven changes that are released by name while another change is being tried. */
     private static final int MAX_RELEASED = 500;
 
+    /** Keeps the stored analysis small when every host has components with names of its own. */
+    static final int MAX_PROVEN = 2_000;
+
     private static final int PAGE = 200;
     private static final int MAX_UNPROVEN = 20;
 
@@ -51,13 +55,23 @@ record Provers(
         return change + " " + part;
     }
 
+    /** A proof releases further hosts only while an agent still runs the change and reports. */
+    void withdrawUnbacked(List<AnalyzedTarget> targets) {
+        targets.stream()
+                .filter(AnalyzedTarget::isWaiting)
+                .map(each -> changes.of(each.configs()).key())
+                .distinct()
+                .filter(change -> !tally.isReporting(change))
+                .forEach(change -> proven.removeIf(each -> each.startsWith(key(change, TRIED))));
+    }
+
     StartPermit release(List<AnalyzedTarget> targets) {
         StartPermit previous = round.previous().release();
         if (round.wave() <= previous.throughWave()) {
             return previous;
         }
         if (round.settings().mode() != RoundInput.Mode.ONE_FIRST) {
-            return new StartPermit(round.wave(), Set.of(), round.now());
+            return StartPermit.through(round.wave(), round.now());
         }
         Set<AgentId> provers = new HashSet<>();
         List<AnalyzedTarget> free = new ArrayList<>();
@@ -76,11 +90,27 @@ record Provers(
             }
         }
         if (isOpen) {
-            return new StartPermit(round.wave(), Set.of(), round.now());
+            return StartPermit.through(round.wave(), round.now());
         }
         Instant since = previous.agents().containsAll(provers) ? previous.since() : round.now();
         free.stream().limit(MAX_RELEASED).forEach(each -> provers.add(each.agent()));
-        return new StartPermit(previous.throughWave(), provers, since);
+        return new StartPermit(previous.throughWave(), provers, since, failedTrial(targets));
+    }
+
+    /**
+     * The failure threshold counts all hosts of a wave, so it misses a change that only a few of
+     * them get.
+     */
+    private Optional<Integer> failedTrial(List<AnalyzedTarget> targets) {
+        Map<String, List<AnalyzedTarget>> all = byChange(targets, round.wave());
+        return all.entrySet().stream()
+                .filter(each -> all.size() > 1 && !proven.contains(key(each.getKey(), TRIED)))
+                .map(Map.Entry::getValue)
+                .filter(members -> members.stream().anyMatch(AnalyzedTarget::isWaiting))
+                .flatMap(List::stream)
+                .filter(each -> each.status() == TargetStatus.FAILED)
+                .map(AnalyzedTarget::wave)
+                .max(Comparator.naturalOrder());
     }
 
     private Map<String, List<AnalyzedTarget>> byChange(
@@ -115,6 +145,18 @@ record Provers(
         boolean isBusy = undecided.contains(change);
         if (isBusy && !isTried) {
             return Optional.of(List.of());
+        }
+        long wentAlone =
+                members.stream()
+                        .filter(each ->
+                                each.wave() > round.previous().release().throughWave()
+                                        && !each.isWaiting()
+                                        && each.state().startedAt().isPresent())
+                        .count();
+        boolean hasSuccess =
+                members.stream().anyMatch(each -> each.status() == TargetStatus.SUCCEEDED);
+        if (hasSuccess && !isBusy && wentAlone > MAX_TRIES) {
+            return Optional.empty();
         }
         List<AnalyzedTarget> capable = capable(change, available);
         if (isTried && capable.isEmpty()) {
@@ -213,8 +255,9 @@ record Provers(
                         .toList();
         byChange(changed, Integer.MAX_VALUE)
                 .forEach((change, members) -> {
+                    boolean isUnheard = !tally.isReporting(change) && !undecided.contains(change);
                     List<String> parts =
-                            proven.contains(key(change, TRIED))
+                            proven.contains(key(change, TRIED)) || isUnheard
                                     ? unprovenParts(change, members)
                                     : List.of();
                     boolean isFinal =
@@ -222,7 +265,11 @@ record Provers(
                                     && round.rules().pausesIfInconclusive()
                                     && isFinal(change, targets);
                     String reason =
-                            tally.reason(change).orElse("no changed agent had traffic for it");
+                            tally.reason(change)
+                                    .orElse(
+                                            isUnheard
+                                                    ? "no changed agent reports"
+                                                    : "no changed agent had traffic for it");
                     parts.forEach(part ->
                             all.putIfAbsent(
                                     part, new Unproven(part, part + ": " + reason, isFinal)));
@@ -234,6 +281,9 @@ record Provers(
     private List<String> unprovenParts(String change, List<AnalyzedTarget> members) {
         List<ChangeScope> scopes =
                 members.stream()
+                        .filter(each ->
+                                proven.size() < MAX_PROVEN
+                                        || !each.outcome().equals(Optional.of(Outcome.PASSED)))
                         .map(each -> changes.of(each.configs()))
                         .distinct()
                         .map(DistinctChanges.Distinct::scope)
@@ -245,7 +295,7 @@ record Provers(
                         .distinct()
                         .toList();
         boolean listsIdle =
-                scopes.getFirst().kind() != ChangeScope.Kind.PROCESS
+                scopes.stream().noneMatch(scope -> scope.kind() == ChangeScope.Kind.PROCESS)
                         || parts.stream().noneMatch(part -> proven.contains(key(change, part)));
         return parts.stream()
                 .filter(part -> !proven.contains(key(change, part)))

@@ -52,6 +52,7 @@ final class Round {
     private final List<AnalyzedTarget> changed;
     private final int firstWave;
     private final Tally tally = new Tally();
+    private final Recovery recovery;
     private final List<CheckFinding> failures = new ArrayList<>();
     private final List<Judged> candidates = new ArrayList<>();
     private final Set<String> proven;
@@ -65,7 +66,12 @@ final class Round {
 
     /** An agent whose result may be news; it depends on which findings the round raises. */
     private record Judged(
-            AnalyzedTarget target, String change, Judgement judgement, FlowSummary summary) {}
+            AnalyzedTarget target,
+            String change,
+            Judgement judgement,
+            boolean deviates,
+            boolean hasGoneSilent,
+            FlowSummary summary) {}
 
     Round(
             RoundInput input,
@@ -82,6 +88,7 @@ final class Round {
                         .toList();
         firstWave = targets.stream().mapToInt(AnalyzedTarget::wave).min().orElse(0);
         proven = new HashSet<>(input.previous().proven());
+        recovery = new Recovery(input, targets);
         settled = new Settled(input.now(), new HashSet<>(), new Tally());
     }
 
@@ -104,18 +111,19 @@ final class Round {
         tally.addAll(settled.tally());
 
         List<CheckFinding> found = new ArrayList<>(failures);
-        found.addAll(tally.raised());
+        found.addAll(tally.raised(recovery.openFamilies()));
         found.addAll(senders());
         List<CheckFinding> findings =
-                Findings.next(input.previous().findings(), found, this::hasEnded);
+                Findings.next(input.previous().findings(), found, recovery::hasEnded);
         if (input.isWatch()) {
             return new RoundResult(input.previous().with(findings), Map.of(), List.of());
         }
         List<TargetFlow> results = results(findings);
         Provers provers = new Provers(input, source, changes, tally, proven, undecided);
+        provers.withdrawUnbacked(targets);
         List<Provers.Unproven> unproven = provers.unproven(targets);
         List<CheckFinding> all = withUnproven(findings, unproven);
-        Analysis.Progress progress = progress();
+        Analysis.Progress progress = progress(known.isPresent());
         // A suspicion about an earlier wave holds the next one, as a finding does.
         boolean isHeld =
                 all.stream().anyMatch(CheckFinding::pauses)
@@ -208,7 +216,18 @@ final class Round {
     private void add(Observation seen, String change, Judgement judgement, ControlGroup control) {
         AnalyzedTarget target = seen.target();
         FlowSummary summary = Summaries.of(seen, judgement, input.millis(Comparison.WINDOW));
-        boolean isNews = !input.isWatch() && isNews(target, change, judgement);
+        boolean deviates =
+                judgement.symptoms().stream()
+                        .anyMatch(each -> each.isCertain() && !isAccepted(seen, each));
+        Judged judged =
+                new Judged(
+                        target,
+                        change,
+                        judgement,
+                        deviates,
+                        judgement.hasGoneSilent(seen),
+                        summary);
+        boolean isNews = !input.isWatch() && isNews(judged);
         if (isNews && candidates.size() >= MAX_RESULTS) {
             hasMore = true;
         }
@@ -216,6 +235,7 @@ final class Round {
                 !isNews
                         && !seen.isFirstJudgement()
                         && !judgement.isYoung()
+                        && !recovery.isAffected(target.agent())
                         && judgement.symptoms().stream().noneMatch(Symptom::needsAttention);
         Tally sum = isSettled ? settled.tally() : tally;
         if (isSettled) {
@@ -224,6 +244,7 @@ final class Round {
         // After completion, one host with a problem of its own says little about the change.
         Tally.Cohort cohort = new Tally.Cohort(input.isWatch() ? firstWave : target.wave(), change);
         sum.add(cohort, seen, judgement);
+        recovery.add(seen, judgement);
         for (Symptom symptom : judgement.symptoms()) {
             Function<Boolean, CheckFinding> finding =
                     withFigures ->
@@ -233,9 +254,11 @@ final class Round {
                                     severity(symptom),
                                     cohort.wave(),
                                     symptom.chart()
-                                            .filter(_ -> withFigures)
                                             .map(chart ->
-                                                    Findings.measure(seen, chart, control, input)));
+                                                    withFigures
+                                                            ? Findings.measure(
+                                                                    seen, chart, control, input)
+                                                            : Findings.figures(seen, chart)));
             if (symptom.isCertain() && severity(symptom) == Severity.FAIL) {
                 failures.add(
                         finding.apply(
@@ -243,7 +266,8 @@ final class Round {
                                         .noneMatch(
                                                 each -> each.subject().equals(symptom.subject()))));
             } else if (symptom.isCertain()
-                    && (judgement.result() != CheckResult.FAILED || input.isWatch())) {
+                    && (judgement.result() != CheckResult.FAILED || input.isWatch())
+                    && !isAccepted(seen, symptom)) {
                 sum.addCertain(cohort, symptom.subject(), finding);
             }
         }
@@ -251,7 +275,7 @@ final class Round {
             sum.addSummary(target.wave(), summary);
         }
         if (isNews && !hasMore) {
-            candidates.add(new Judged(target, change, judgement, summary));
+            candidates.add(judged);
         } else if (seen.isFirstJudgement()) {
             undecided.add(change);
         }
@@ -260,20 +284,31 @@ final class Round {
         }
     }
 
+    /** Each agent's own figures count: the first of a wave says nothing about the worst. */
+    private boolean isAccepted(Observation seen, Symptom symptom) {
+        CheckFinding own =
+                Findings.of(
+                        seen,
+                        symptom,
+                        severity(symptom),
+                        0,
+                        symptom.chart().map(chart -> Findings.figures(seen, chart)));
+        return input.previous().findings().stream().anyMatch(each -> each.covers(own));
+    }
+
     /** Whether the judgement may change the target, its stored result, or what is proven. */
-    private boolean isNews(AnalyzedTarget target, String change, Judgement judgement) {
+    private boolean isNews(Judged judged) {
+        AnalyzedTarget target = judged.target();
+        Judgement judgement = judged.judgement();
         if (judgement.result() == CheckResult.FAILED || judgement.result() == CheckResult.PENDING) {
             return judgement.result() == CheckResult.FAILED;
         }
-        TargetFlow.Verdict verdict = verdict(target, judgement, input.previous().pausing());
+        TargetFlow.Verdict verdict = verdict(judged, input.previous().pausing());
         boolean isStored = target.outcome().equals(Optional.of(verdict.outcome()));
         if (verdict == TargetFlow.Verdict.SUSPECT) {
             return !isStored;
         }
-        boolean provesMore =
-                proves(target)
-                        && Stream.concat(Stream.of(Provers.TRIED), judgement.shown().stream())
-                                .anyMatch(part -> !proven.contains(Provers.key(change, part)));
+        boolean provesMore = proves(target) && !proven.containsAll(proofs(judged));
         return provesMore
                 || (isBaked(target) && (target.status() == TargetStatus.VERIFYING || !isStored));
     }
@@ -298,9 +333,7 @@ final class Round {
         List<AnalyzedTarget> stored = new ArrayList<>();
         for (AnalyzedTarget each : targets) {
             boolean isJudged = each.runsChange() && each.presence().isOnline();
-            if (!isJudged && each.runsChange()) {
-                tally.addUnheard(input.isWatch() ? firstWave : each.wave());
-            }
+
             if (!isJudged && each.status().isOpen() && !each.isWaiting()) {
                 undecided.add(changes.of(each.configs()).key());
             }
@@ -330,10 +363,6 @@ final class Round {
                                 input.isWatch() ? Severity.REGRESSION : Severity.PAUSE,
                                 first.wave()))
                 .orElse(List.of());
-    }
-
-    private boolean hasEnded(CheckFinding earlier) {
-        return earlier.subject().code() == FindingCode.UNPROVEN || tally.hasEnded(earlier);
     }
 
     private List<CheckFinding> withUnproven(
@@ -368,14 +397,11 @@ final class Round {
         List<TargetFlow> results = new ArrayList<>();
         for (Judged each : candidates) {
             AnalyzedTarget target = each.target();
-            TargetFlow.Verdict verdict = verdict(target, each.judgement(), open);
+            TargetFlow.Verdict verdict = verdict(each, open);
             boolean isClean =
                     verdict == TargetFlow.Verdict.PASS || verdict == TargetFlow.Verdict.UNPROVEN;
             if (isClean && proves(target)) {
-                proven.add(Provers.key(each.change(), Provers.TRIED));
-                each.judgement()
-                        .shown()
-                        .forEach(part -> proven.add(Provers.key(each.change(), part)));
+                proven.addAll(proofs(each));
             } else {
                 undecided.add(each.change());
             }
@@ -388,8 +414,21 @@ final class Round {
         return results;
     }
 
-    private static TargetFlow.Verdict verdict(
-            AnalyzedTarget target, Judgement judgement, List<CheckFinding> open) {
+    private List<String> proofs(Judged judged) {
+        if (judged.hasGoneSilent()) {
+            return List.of();
+        }
+        Stream<String> parts =
+                proven.size() < Provers.MAX_PROVEN
+                        ? judged.judgement().shown().stream()
+                        : Stream.empty();
+        return Stream.concat(Stream.of(Provers.TRIED), parts)
+                .map(part -> Provers.key(judged.change(), part))
+                .toList();
+    }
+
+    private static TargetFlow.Verdict verdict(Judged judged, List<CheckFinding> open) {
+        Judgement judgement = judged.judgement();
         if (judgement.result() == CheckResult.FAILED) {
             return TargetFlow.Verdict.FAIL;
         }
@@ -401,9 +440,11 @@ final class Round {
                 return TargetFlow.Verdict.SUSPECT;
             }
         }
-        // An agent that has passed stays so when its traffic ends.
-        return judgement.result() == CheckResult.PASSED
-                        || target.outcome().equals(Optional.of(Outcome.PASSED))
+        // An agent that has passed stays so when its traffic ends. One that deviates has not
+        // passed,
+        // even if too few others do for a finding.
+        return (judgement.result() == CheckResult.PASSED && !judged.deviates())
+                        || judged.target().outcome().equals(Optional.of(Outcome.PASSED))
                 ? TargetFlow.Verdict.PASS
                 : TargetFlow.Verdict.UNPROVEN;
     }
@@ -417,11 +458,13 @@ final class Round {
     }
 
     /** In a large fleet some agent is always suspected, so that holds a wave only for a while. */
-    private Analysis.Progress progress() {
+    private Analysis.Progress progress(boolean isPartial) {
         int judged = Math.max(tally.judged(), input.previous().progress().judged());
         int young = tally.young() + (hasMore ? 1 : 0);
-        if (young > 0 || tally.suspected() == 0) {
-            return new Analysis.Progress(judged, young, Optional.empty());
+        if (young > 0 || tally.suspected() == 0 || isPartial) {
+            // A wave starts, and a rollout completes, only on a round that has judged every agent.
+            return new Analysis.Progress(
+                    judged, Math.max(young, isPartial ? 1 : 0), Optional.empty());
         }
         Instant since = input.previous().progress().suspectedSince().orElse(input.now());
         boolean waits = input.now().isBefore(since.plus(input.intervals(Judge.SUSPICION)));

@@ -40,6 +40,13 @@ public record RoundInput(
         return intervals(intervals).toMillis();
     }
 
+    /**
+     * Whether reports are missing that may have held the only sign of a fault, such as warnings.
+     */
+    boolean hasDiscarded() {
+        return !isWatch() && discardedAt.isAfter(now.minus(intervals(Judge.EVIDENCE - 1)));
+    }
+
     boolean isWatch() {
         return settings.mode() == Mode.WATCH;
     }

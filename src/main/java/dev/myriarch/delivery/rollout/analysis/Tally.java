@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;
@@ -25,10 +24,14 @@ final class Tally {
     /** Keeps the stored analysis small, whatever agents report. */
     private static final int MAX_SUBJECTS = 200;
 
+    /** In a large cohort, so many agents with this share of it are no coincidence. */
+    private static final int MANY = 5;
+
+    private static final double MANY_SHARE = 0.05;
+
     private final Map<Cohort, Members> cohorts = new HashMap<>();
     private final Map<Key, CheckFinding> certain = new LinkedHashMap<>();
-    private final Set<Subject> undecided = new HashSet<>();
-    private final Set<Integer> unheardWaves = new HashSet<>();
+    private final Set<String> reporting = new HashSet<>();
     private final Map<Integer, FlowSummary.Sum> summaries = new HashMap<>();
     private final Map<String, Integer> misses = new HashMap<>();
     private final Map<String, String> reasons = new HashMap<>();
@@ -55,22 +58,16 @@ final class Tally {
                         ? 1
                         : 0;
         suspected += judgement.result() != CheckResult.FAILED && judgement.isSuspected() ? 1 : 0;
-        if (judgement.isYoung() || judgement.isSilent()) {
-            unheardWaves.add(cohort.wave());
-        } else {
+        if (judgement.result() != CheckResult.FAILED && !judgement.hasGoneSilent(seen)) {
+            reporting.add(cohort.change());
+        }
+        if (!judgement.isYoung() && !judgement.isSilent()) {
             Members members = cohorts.computeIfAbsent(cohort, _ -> new Members());
             members.agents++;
             for (ChangeScope.Endpoint endpoint : seen.scope().endpoints()) {
                 if (seen.before().hasTraffic(endpoint.keys())) {
                     members.withTraffic.merge(endpoint.name(), 1, Integer::sum);
                 }
-            }
-        }
-        for (Symptom symptom : judgement.symptoms()) {
-            boolean isUndecided =
-                    symptom.grade() == Grade.SUSPECTED || symptom.grade() == Grade.UNCLEAR;
-            if (isUndecided && undecided.size() < MAX_SUBJECTS) {
-                undecided.add(family(symptom.subject()));
             }
         }
         if (!isPending) {
@@ -94,11 +91,6 @@ final class Tally {
         }
     }
 
-    /** An agent of the wave is not connected, so the findings of the wave cannot end. */
-    void addUnheard(int wave) {
-        unheardWaves.add(wave);
-    }
-
     void addSummary(int wave, FlowSummary summary) {
         summaries.computeIfAbsent(wave, _ -> new FlowSummary.Sum()).add(summary);
     }
@@ -111,8 +103,7 @@ final class Tally {
                     (key, agents) -> members.withTraffic.merge(key, agents, Integer::sum));
         });
         other.certain.forEach((key, finding) -> certain.merge(key, finding, CheckFinding::plus));
-        undecided.addAll(other.undecided);
-        unheardWaves.addAll(other.unheardWaves);
+        reporting.addAll(other.reporting);
         other.summaries.forEach((wave, sum) -> addSummary(wave, sum.summary()));
         other.misses.forEach((part, agents) -> misses.merge(part, agents, Integer::sum));
         other.reasons.forEach(reasons::putIfAbsent);
@@ -121,11 +112,17 @@ final class Tally {
         suspected += other.suspected;
     }
 
-    /** What enough agents of a cohort show; fewer are hosts with troubles of their own. */
-    List<CheckFinding> raised() {
+    /**
+     * What enough agents of a cohort show; fewer are hosts with troubles of their own.
+     *
+     * @param open the families of the open findings, which one agent is enough to continue
+     */
+    List<CheckFinding> raised(Set<Subject> open) {
         Map<Subject, CheckFinding> findings = new LinkedHashMap<>();
         certain.forEach((key, finding) -> {
-            if (finding.extent().agents() >= ControlGroup.COMMON * comparable(key)) {
+            int agents = finding.extent().agents();
+            double share = agents >= MANY ? MANY_SHARE : ControlGroup.COMMON;
+            if (agents >= share * comparable(key) || open.contains(family(key.subject()))) {
                 findings.merge(key.subject(), finding, CheckFinding::plus);
             }
         });
@@ -142,13 +139,11 @@ final class Tally {
                 .orElse(members.agents);
     }
 
-    /** Whether the reports show that the cause of an earlier finding has gone away. */
-    boolean hasEnded(CheckFinding earlier) {
-        int wave = earlier.extent().wave();
-        boolean isHeard =
-                !unheardWaves.contains(wave)
-                        || cohorts.keySet().stream().anyMatch(each -> each.wave() == wave);
-        return isHeard && !undecided.contains(family(earlier.subject()));
+    /**
+     * Whether an agent runs the change that neither fails in this round nor has stopped reporting.
+     */
+    boolean isReporting(String change) {
+        return reporting.contains(change);
     }
 
     /** A series that had vanished and is now too low has not recovered. */

@@ -62,7 +62,7 @@ public record Analysis(
         return new Analysis(
                 new Schedule(now, now),
                 new Progress(0, 1, Optional.empty()),
-                new StartPermit(-1, Set.of(), now),
+                StartPermit.through(-1, now),
                 findings,
                 Set.of(),
                 List.of());

@@ -7,13 +7,13 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** The stored form of an {@link Analysis}. */
 public final class AnalysisJson {
@@ -29,12 +29,10 @@ public final class AnalysisJson {
                 .suspectedSince()
                 .ifPresent(at -> entries.put("suspectedSince", time(at)));
         entries.put("throughWave", Value.of(analysis.release().throughWave()));
-        entries.put(
-                "released",
-                Value.ofTexts(
-                        analysis.release().agents().stream()
-                                .map(each -> each.uuid().toString())
-                                .toList()));
+        entries.put("released", write(analysis.release().agents()));
+        analysis.release()
+                .failedTrial()
+                .ifPresent(wave -> entries.put("failedTrial", Value.of(wave)));
         entries.put("releasedAt", time(analysis.release().since()));
         entries.put(
                 "findings",
@@ -56,10 +54,9 @@ public final class AnalysisJson {
                         stored.optionalText("suspectedSince").map(Instant::parse)),
                 new StartPermit(
                         integer(stored, "throughWave"),
-                        stored.texts("released").stream()
-                                .map(each -> new AgentId(UUID.fromString(each)))
-                                .collect(Collectors.toSet()),
-                        time(stored, "releasedAt")),
+                        Set.copyOf(agents(stored, "released")),
+                        time(stored, "releasedAt"),
+                        stored.value("failedTrial").map(_ -> integer(stored, "failedTrial"))),
                 stored.objects("findings").stream().map(AnalysisJson::finding).toList(),
                 Set.copyOf(stored.texts("proven")),
                 stored.texts("unproven"));
@@ -82,6 +79,7 @@ public final class AnalysisJson {
         entries.put("since", time(finding.extent().since()));
         entries.put("agents", Value.of(finding.extent().agents()));
         entries.put("hosts", Value.ofTexts(finding.extent().hosts()));
+        entries.put("affected", write(finding.extent().affected()));
         finding.measurement().ifPresent(each -> entries.put("measurement", write(each)));
         finding.acceptance()
                 .ifPresent(each -> {
@@ -106,7 +104,8 @@ public final class AnalysisJson {
                         integer(stored, "wave"),
                         time(stored, "since"),
                         integer(stored, "agents"),
-                        stored.texts("hosts")),
+                        stored.texts("hosts"),
+                        agents(stored, "affected")),
                 stored.optionalObject("measurement").map(AnalysisJson::measurement),
                 stored.optionalText("acceptedBy")
                         .map(by -> new CheckFinding.Acceptance(by, time(stored, "acceptedAt"))));
@@ -149,6 +148,14 @@ public final class AnalysisJson {
                                         each.number("changed"),
                                         each.value("control").map(_ -> each.number("control"))))
                         .toList());
+    }
+
+    private static Value write(Collection<AgentId> agents) {
+        return Value.ofTexts(agents.stream().map(each -> each.uuid().toString()).toList());
+    }
+
+    private static List<AgentId> agents(JsonObject stored, String key) {
+        return stored.texts(key).stream().map(each -> new AgentId(UUID.fromString(each))).toList();
     }
 
     private static Value time(Instant at) {

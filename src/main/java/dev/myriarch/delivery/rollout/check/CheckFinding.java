@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.check;
 
+import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,9 +24,6 @@ public record CheckFinding(
                     .thenComparing(each -> each.subject().code())
                     .thenComparing(each -> each.subject().id());
 
-    /** A deviation that gets this many times worse than the accepted one is a new question. */
-    private static final double ACCEPTED_RANGE = 3;
-
     public enum Severity {
         /** The agents count as failed. */
         FAIL,
@@ -45,12 +43,20 @@ public record CheckFinding(
      *
      * @param wave the first one with the finding
      * @param hosts the names of some of the agents; text and figures are those of the first
+     * @param affected some of the agents; only their reports can end the finding
      */
-    public record Extent(int wave, Instant since, int agents, List<String> hosts) {
+    public record Extent(
+            int wave, Instant since, int agents, List<String> hosts, List<AgentId> affected) {
         private static final int MAX_HOSTS = 5;
 
         public Extent {
             hosts = hosts.stream().distinct().limit(MAX_HOSTS).toList();
+            affected = affected.stream().distinct().limit(MAX_HOSTS).toList();
+        }
+
+        /** Of a finding that does not come from the reports of changed agents. */
+        public Extent(int wave, Instant since, int agents, List<String> hosts) {
+            this(wave, since, agents, hosts, List.of());
         }
     }
 
@@ -85,13 +91,14 @@ public record CheckFinding(
                         Math.min(extent.wave, other.extent.wave),
                         Collections.min(List.of(extent.since, other.extent.since)),
                         extent.agents + other.extent.agents,
-                        Stream.concat(extent.hosts.stream(), other.extent.hosts.stream())
+                        Stream.concat(extent.hosts.stream(), other.extent.hosts.stream()).toList(),
+                        Stream.concat(extent.affected.stream(), other.extent.affected.stream())
                                 .toList()));
     }
 
     /** This finding as the continuation of an earlier one. */
     public CheckFinding since(Instant earlier) {
-        return with(new Extent(extent.wave, earlier, extent.agents, extent.hosts));
+        return with(new Extent(extent.wave, earlier, extent.agents, extent.hosts, extent.affected));
     }
 
     private CheckFinding with(Extent next) {
@@ -107,12 +114,6 @@ public record CheckFinding(
             return other.subject.code().isVolumeDrop();
         }
         return subject.equals(other.subject)
-                && (factor() < 1
-                        ? other.factor() >= factor() / ACCEPTED_RANGE
-                        : other.factor() <= factor() * ACCEPTED_RANGE);
-    }
-
-    private double factor() {
-        return measurement.map(Measurement::factor).orElse(1.0);
+                && measurement.flatMap(own -> other.measurement.map(own::covers)).orElse(true);
     }
 }

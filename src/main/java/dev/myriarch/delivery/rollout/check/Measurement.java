@@ -18,8 +18,21 @@ public record Measurement(
         double factor,
         Instant changedAt,
         List<Point> series) {
+    /** A deviation that gets this many times worse than the accepted one is a new question. */
+    private static final double ACCEPTED_RANGE = 3;
+
     public Measurement {
         series = List.copyOf(series);
+    }
+
+    /** Whether an operator who has accepted these figures has accepted the other ones too. */
+    boolean covers(Measurement other) {
+        if (unit == Unit.PERCENT) {
+            return other.after <= after * ACCEPTED_RANGE;
+        }
+        return factor < 1
+                ? other.factor >= factor / ACCEPTED_RANGE
+                : other.factor <= factor * ACCEPTED_RANGE;
     }
 
     public enum Unit {

@@ -18,6 +18,7 @@ import dev.myriarch.delivery.rollout.policy.Threshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
@@ -97,9 +98,16 @@ public final class ForwardPass {
                 .filter(index -> {
                     WaveDraft wave = draft.waves().get(index);
                     return wave.status() != WaveStatus.FAILED
-                            && Threshold.isReached(threshold, wave.newFailures(), wave.eligible());
+                            && (Threshold.isReached(threshold, wave.newFailures(), wave.eligible())
+                                    || (wave.newFailures() > 0 && isFailedTrial(draft, index)));
                 })
                 .findFirst();
+    }
+
+    private static boolean isFailedTrial(RolloutDraft draft, int wave) {
+        return draft.analysis()
+                .flatMap(each -> each.release().failedTrial())
+                .equals(Optional.of(wave));
     }
 
     /** Whether too many agents of a wave failed; then the policy says what happens. */
@@ -110,13 +118,17 @@ public final class ForwardPass {
         }
         PolicySnapshot policy = draft.context().policy();
         WaveDraft wave = draft.waves().get(failed.getAsInt());
+        String why =
+                Threshold.isReached(policy.failureThreshold(), wave.newFailures(), wave.eligible())
+                        ? "the policy stops at " + Threshold.words(policy.failureThreshold())
+                        : "the change has worked on no host of that kind, and others wait for it";
         String text =
-                "%d of %d agents in %s failed; the policy stops at %s"
+                "%d of %d agents in %s failed; %s"
                         .formatted(
                                 wave.newFailures(),
                                 wave.eligible(),
                                 WaveSteps.label(draft, failed.getAsInt()),
-                                Threshold.words(policy.failureThreshold()));
+                                why);
         draft.set(failed.getAsInt(), WaveStatus.FAILED);
         stop(draft, text);
         return true;

@@ -161,6 +161,78 @@ final class CanaryAnalysisPgTest {
     }
 
     @Test
+    void aPauseOutlastsARestartOfTheAffectedCollector() {
+        try (ReportingFleet fleet = new ReportingFleet(2, APPROVED, ON, HEALTHY)) {
+            fleet.rollOut("filter", HEALTHY);
+            fleet.rates = change -> change.equals("filter") ? Rates.sending(10) : HEALTHY;
+            fleet.runFor(MINUTES);
+            assertThat(status(fleet)).isEqualTo(PAUSED);
+
+            fleet.restart(running(fleet, 2, "filter").getFirst(), "fresh");
+            fleet.runFor(Duration.ofMinutes(2));
+            assertThat(status(fleet)).isEqualTo(PAUSED);
+
+            fleet.runFor(Duration.ofMinutes(5));
+            assertThat(status(fleet)).isEqualTo(WAITING_APPROVAL);
+        }
+    }
+
+    @Test
+    void aSilentCanaryNoLongerReleasesAWholeWave() {
+        String policy = APPROVED + "dataFlow: {failOnMissingReports: false}";
+        try (ReportingFleet fleet = new ReportingFleet(4, policy, ON, HEALTHY)) {
+            fleet.rollOut("next", HEALTHY);
+            fleet.ownRates.put(running(fleet, 4, "next").getFirst(), Rates.SILENT);
+            fleet.runFor(MINUTES);
+            assertThat(fleet.rollout().analysis().orElseThrow().result())
+                    .isEqualTo(CheckResult.INCONCLUSIVE);
+
+            fleet.act(OperatorAction.APPROVE);
+            fleet.runFor(Duration.ofSeconds(60));
+            assertThat(running(fleet, 4, "next")).hasSize(2);
+        }
+    }
+
+    @Test
+    void aChangeThatFailsOnItsFirstHostStopsTheRolloutBelowTheThreshold() {
+        String policy =
+                "waves: [{name: all, percent: 100}]\nfailureThreshold: {maxFailedPercent: 50}";
+        try (ReportingFleet fleet = new ReportingFleet(8, policy, ON, HEALTHY)) {
+            fleet.blueprint =
+                    """
+                    parameters: [{name: host, type: string, fromAttribute: host.name, default: x}]
+                    fragments:
+                      - name: other-kind
+                        when: '[[ or (eq .params.host "host-1") (eq .params.host "host-2") ]]'
+                        config:
+                          exporters: {otlp_http/gateway: {endpoint: "https://bad.backend.test"}}
+                    """;
+            fleet.rates = change -> change.equals("bad") ? UNAUTHORIZED : HEALTHY;
+
+            Rollout paused = fleet.rollOut("next", HEALTHY);
+
+            assertThat(paused.state().reason()).contains("has worked on no host of that kind");
+            assertThat(running(fleet, 8, "bad")).hasSize(1);
+        }
+    }
+
+    @Test
+    void anAcceptedFallDoesNotCoverAMuchLargerOneOnAnotherHost() {
+        try (ReportingFleet fleet = new ReportingFleet(4, WAVES, ON, HEALTHY)) {
+            fleet.rollOut("filter", new Rates("otlp_http/gateway", 100, 0, 30, 0, 0));
+            fleet.act(OperatorAction.ACCEPT_FINDING, open(fleet).getFirst());
+            int other = running(fleet, 4, "good").getLast();
+            while (!fleet.runs(other).equals("filter")) {
+                assertThat(status(fleet)).isEqualTo(RolloutStatus.RUNNING);
+                fleet.runFor(Duration.ofSeconds(10));
+            }
+            fleet.ownRates.put(other, new Rates("otlp_http/gateway", 100, 0, 1, 0, 0));
+
+            assertThat(fleet.runUntilStopped().state().reason()).contains("from 100 to 1 a second");
+        }
+    }
+
+    @Test
     void aRollbackAfterAFixReturnsToTheConfigurationBeforeTheQuestionedOne() {
         try (ReportingFleet fleet =
                 new ReportingFleet(2, WAVES + "onFailure: rollback", ON, HEALTHY)) {

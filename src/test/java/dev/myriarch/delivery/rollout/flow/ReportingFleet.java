@@ -49,6 +49,9 @@ final class ReportingFleet implements AutoCloseable {
     /** Rates of single hosts, by their number, whatever they run. */
     final Map<Integer, Rates> ownRates = new HashMap<>();
 
+    /** Further fields of the blueprint in later commits. */
+    String blueprint = "";
+
     private final AnalysisRounds watch =
             FleetInDatabase.analysis(database.database(), database.clock());
     private final String policy;
@@ -85,7 +88,7 @@ final class ReportingFleet implements AutoCloseable {
                 "r" + ++revision,
                 TestRepository.empty()
                         .object("RolloutPolicy", "default", policy)
-                        .blueprint("b", config)
+                        .object("Blueprint", "b", blueprint + "config:\n" + config.indent(2))
                         .object("Fleet", "f", "selector: {}\nblueprint: b\n" + selfTelemetry));
     }
 
