@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.install;
 
+import dev.myriarch.lib.base.ShellWords;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +105,7 @@ final class CommandValues {
      * @throws IllegalArgumentException for a character that no checked value has
      */
     static String quote(String value) {
-        return "'" + printable(value).replace("'", "'\\''") + "'";
+        return ShellWords.singleQuoted(printable(value));
     }
 
     /**

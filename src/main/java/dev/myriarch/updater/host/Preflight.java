@@ -3,6 +3,7 @@ package dev.myriarch.updater.host;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.ShellWords;
 import dev.myriarch.updater.install.HostService.Identity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -220,7 +221,7 @@ final class Preflight {
         StringBuilder lines = new StringBuilder();
         variables.forEach((name, value) -> {
             if (name.matches("[A-Za-z_][A-Za-z0-9_]*")) {
-                lines.append(name).append("='").append(value.replace("'", "'\\''")).append("'\n");
+                lines.append(name).append('=').append(ShellWords.singleQuoted(value)).append('\n');
             }
         });
         return lines.toString();

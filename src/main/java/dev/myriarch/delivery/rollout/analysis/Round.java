@@ -216,15 +216,16 @@ final class Round {
     private void add(Observation seen, String change, Judgement judgement, ControlGroup control) {
         AnalyzedTarget target = seen.target();
         FlowSummary summary = Summaries.of(seen, judgement, input.millis(Comparison.WINDOW));
-        boolean deviates =
+        List<Symptom> certain =
                 judgement.symptoms().stream()
-                        .anyMatch(each -> each.isCertain() && !isAccepted(seen, each));
+                        .filter(each -> each.isCertain() && !isAccepted(seen, each))
+                        .toList();
         Judged judged =
                 new Judged(
                         target,
                         change,
                         judgement,
-                        deviates,
+                        !certain.isEmpty(),
                         judgement.hasGoneSilent(seen),
                         summary);
         boolean isNews = !input.isWatch() && isNews(judged);
@@ -245,7 +246,7 @@ final class Round {
         Tally.Cohort cohort = new Tally.Cohort(input.isWatch() ? firstWave : target.wave(), change);
         sum.add(cohort, seen, judgement);
         recovery.add(seen, judgement);
-        for (Symptom symptom : judgement.symptoms()) {
+        for (Symptom symptom : certain) {
             Function<Boolean, CheckFinding> finding =
                     withFigures ->
                             Findings.of(
@@ -259,15 +260,13 @@ final class Round {
                                                             ? Findings.measure(
                                                                     seen, chart, control, input)
                                                             : Findings.figures(seen, chart)));
-            if (symptom.isCertain() && severity(symptom) == Severity.FAIL) {
+            if (severity(symptom) == Severity.FAIL) {
                 failures.add(
                         finding.apply(
                                 failures.stream()
                                         .noneMatch(
                                                 each -> each.subject().equals(symptom.subject()))));
-            } else if (symptom.isCertain()
-                    && (judgement.result() != CheckResult.FAILED || input.isWatch())
-                    && !isAccepted(seen, symptom)) {
+            } else if (judgement.result() != CheckResult.FAILED || input.isWatch()) {
                 sum.addCertain(cohort, symptom.subject(), finding);
             }
         }

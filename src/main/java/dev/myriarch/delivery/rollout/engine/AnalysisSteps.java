@@ -266,7 +266,7 @@ final class AnalysisSteps {
         }
     }
 
-    /** Whether the pause ends by itself with the last finding. */
+    /** Whether the pause ends automatically with the last finding. */
     static boolean isPausedForFindings(Rollout rollout) {
         return !rollout.annotations().at(PAUSED_FOR).textsOrEmpty().isEmpty();
     }
