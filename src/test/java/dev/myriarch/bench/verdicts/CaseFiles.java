@@ -13,8 +13,6 @@ import java.nio.file.StandardCopyOption;
  * @param reportUrl where its collectors send their self-telemetry
  */
 record CaseFiles(Case change, Path repository, String reportUrl) {
-    private static final String OBJECT =
-            "---\napiVersion: myriarch.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec: %s\n";
 
     String fleet(boolean isChanged) {
         return change.name() + (isChanged && change.has("renamesFleet") ? "-new" : "");
@@ -80,6 +78,7 @@ record CaseFiles(Case change, Path repository, String reportUrl) {
     }
 
     private static String object(String kind, String name, Value spec) {
-        return OBJECT.formatted(kind, name, Json.write(spec));
+        return "---\napiVersion: myriarch.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec: %s\n"
+                .formatted(kind, name, Json.write(spec));
     }
 }

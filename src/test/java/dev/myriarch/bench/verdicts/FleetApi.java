@@ -47,7 +47,7 @@ record FleetApi(ApiClient api) {
     Optional<String> firstPause(Value rollout) {
         return items("/rollouts/%s/timeline?limit=200".formatted(id(rollout))).stream()
                 .filter(each -> Case.text(each.at("type")).equals("paused"))
-                .min(Comparator.comparing(each -> Case.number(each.at("id"), 0)))
+                .min(Comparator.comparingDouble(each -> Case.number(each.at("id"), 0)))
                 .map(each -> Case.text(each.at("message")));
     }
 

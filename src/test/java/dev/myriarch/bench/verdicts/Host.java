@@ -150,7 +150,7 @@ final class Host implements AutoCloseable {
         Instant now = Instant.now();
         long uptime = Duration.between(process.startInstant().orElse(now), now).toMillis();
         return process.totalCpuDuration().orElse(Duration.ZERO).toMillis()
-                / Math.max(30_000.0, uptime);
+                / Math.max(30_000.0, (double) uptime);
     }
 
     private long memory() {

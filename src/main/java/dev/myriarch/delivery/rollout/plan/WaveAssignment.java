@@ -144,7 +144,7 @@ public final class WaveAssignment {
                 .sorted(
                         Comparator.comparing((Place place) ->
                                         place.member().availability() != Availability.AWAITING_FIX)
-                                .thenComparing(place -> place.member().rank())
+                                .thenComparingInt(place -> place.member().rank())
                                 .thenComparing(Place::digest, Arrays::compareUnsigned))
                 .forEach(place -> ordered.put(place.member().agent(), place.member()));
         return ordered;

@@ -61,8 +61,10 @@ final class SearchParser {
     }
 
     /** Treats a mistake as an error. */
-    static void reject(String mistake) {
-        throw error(mistake);
+    static Consumer<String> strict() {
+        return mistake -> {
+            throw error(mistake);
+        };
     }
 
     private SearchExpression search() {

@@ -56,7 +56,7 @@ public final class SearchTerms {
     public static SearchTerms strict(
             AgentVocabulary vocabulary, Supplier<Map<String, List<String>>> blueprints) {
         return new SearchTerms(
-                new ComparisonResolver(vocabulary, blueprints, SearchParser::reject),
+                new ComparisonResolver(vocabulary, blueprints, SearchParser.strict()),
                 UnaryOperator.identity());
     }
 

@@ -106,7 +106,7 @@ final class SearchParserTest {
     }
 
     private static SearchExpression parse(String text) {
-        return SearchParser.parse(text, SearchParser::reject);
+        return SearchParser.parse(text, SearchParser.strict());
     }
 
     private static SearchExpression tree(Random random, int depth) {

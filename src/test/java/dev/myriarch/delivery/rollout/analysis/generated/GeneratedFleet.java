@@ -69,7 +69,7 @@ final class GeneratedFleet implements AnalysisSource {
                         this::config,
                         scenario.change().isVersion());
         List<AgentId> ranked =
-                hosts.keySet().stream().sorted(Comparator.comparing(choice::rank)).toList();
+                hosts.keySet().stream().sorted(Comparator.comparingInt(choice::rank)).toList();
         int wave = 0;
         for (int percent : scenario.policy().percents()) {
             int end = Math.max(targets.size() + 1, Math.ceilDiv(percent * ranked.size(), 100));
