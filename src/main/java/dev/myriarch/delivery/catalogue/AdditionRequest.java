@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.catalogue;
 
-import dev.myriarch.lib.base.ShellWords;
+import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.install;
 
-import dev.myriarch.lib.base.ShellWords;
+import dev.myriarch.lib.base.output.ShellWords;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.GoDuration;
-import dev.myriarch.lib.base.ShellWords;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;

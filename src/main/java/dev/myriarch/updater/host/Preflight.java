@@ -3,7 +3,7 @@ package dev.myriarch.updater.host;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.myriarch.lib.base.SemanticVersion;
-import dev.myriarch.lib.base.ShellWords;
+import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.updater.install.HostService.Identity;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,5 @@
 /**
- * Makes text from outside safe for logs, terminals and exports. Start with {@link
+ * Makes text from outside safe for logs, terminals, shells and exports. Start with {@link
  * ControlCharacters}.
  */
 @NullMarked

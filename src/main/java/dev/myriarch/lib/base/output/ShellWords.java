@@ -1,4 +1,4 @@
-package dev.myriarch.lib.base;
+package dev.myriarch.lib.base.output;
 
 /** Quotes words for a POSIX shell. */
 public final class ShellWords {
