@@ -7,20 +7,26 @@ import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
-import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.lib.base.Sha256;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes findings of symptoms, and continues those of the round before. Pure. */
 final class Findings {
     private static final int MAX_FINDINGS = 50;
     private static final int MAX_POINTS = 40;
+    private static final int ID_BYTES = 4;
 
     private Findings() {}
 
@@ -92,34 +98,56 @@ final class Findings {
 
     /** One finding for each fleet and exporter. */
     static List<CheckFinding> ofSenders(List<SenderFailure> failures, Severity severity, int wave) {
-        Map<Subject, CheckFinding> findings = new LinkedHashMap<>();
-        for (SenderFailure each : failures) {
-            ComponentSignal exporter = each.exporter();
-            Subject subject =
-                    new Subject(
-                            FindingCode.SENDERS_FAILING,
-                            Optional.of(exporter.component()),
-                            Optional.of(exporter.signal()),
-                            each.fleet());
-            String text =
-                    "fleet %s, which sends to this one, began to drop %s at %s%s"
-                            .formatted(
-                                    each.fleet(),
-                                    exporter.signal().text(),
-                                    exporter.component().id(),
-                                    each.error().isEmpty()
-                                            ? ""
-                                            : ": " + ExportErrors.cause(each.error()));
-            findings.merge(
-                    subject,
-                    CheckFinding.of(
-                            subject,
-                            severity,
-                            text,
-                            new CheckFinding.Extent(wave, each.since(), 1, List.of(each.host()))),
-                    CheckFinding::plus);
-        }
-        return List.copyOf(findings.values());
+        return failures.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Findings::subject, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(senders -> ofOneExporter(senders, severity, wave))
+                .toList();
+    }
+
+    /** A reader may not see the sender's fleet, so the ID has only a digest of the names. */
+    private static Subject subject(SenderFailure sender) {
+        String names = sender.fleet() + " " + sender.exporter().component().id();
+        return new Subject(
+                FindingCode.SENDERS_FAILING,
+                Optional.empty(),
+                Optional.of(sender.exporter().signal()),
+                HexFormat.of()
+                        .formatHex(
+                                Sha256.digest(names.getBytes(StandardCharsets.UTF_8)),
+                                0,
+                                ID_BYTES));
+    }
+
+    private static CheckFinding ofOneExporter(
+            List<SenderFailure> senders, Severity severity, int wave) {
+        SenderFailure first = Collections.min(senders, Comparator.comparing(SenderFailure::since));
+        String dropping =
+                "which sends to this one, began to drop " + first.exporter().signal().text();
+        String details =
+                "fleet %s, %s at %s%s"
+                        .formatted(
+                                first.fleet(),
+                                dropping,
+                                first.exporter().component().id(),
+                                first.error().isEmpty()
+                                        ? ""
+                                        : ": " + ExportErrors.cause(first.error()));
+        return new CheckFinding(
+                subject(first),
+                severity,
+                "another fleet, " + dropping,
+                new CheckFinding.Extent(wave, first.since(), senders.size(), List.of()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(
+                        new CheckFinding.OtherFleet(
+                                first.fleet(),
+                                details,
+                                senders.stream().map(SenderFailure::host).toList())));
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The verdict of a rollout's checks in the API. Nothing depends on the current time. */
 final class AnalysisBodies {
@@ -31,9 +32,13 @@ final class AnalysisBodies {
      * Empty for a rollout without checks.
      *
      * @param names of principals by their references
+     * @param seesFleet whether the reader may see the hosts and errors of another fleet
      */
     static Optional<RolloutAnalysisDto> of(
-            Rollout rollout, PolicySnapshot policy, Map<String, String> names) {
+            Rollout rollout,
+            PolicySnapshot policy,
+            Map<String, String> names,
+            Predicate<String> seesFleet) {
         List<Checks.Named> checks = Checks.of(rollout, policy);
         if (checks.isEmpty()) {
             return Optional.empty();
@@ -41,6 +46,7 @@ final class AnalysisBodies {
         List<CheckFinding> findings =
                 checks.stream()
                         .flatMap(each -> each.check().findings().stream())
+                        .map(each -> each.shownTo(seesFleet))
                         .sorted(CheckFinding.ORDER)
                         .toList();
         List<String> unproven = rollout.analysis().map(Analysis::unproven).orElse(List.of());

@@ -72,7 +72,7 @@ record EvidenceBodies(
                 artifacts,
                 decisions.stream().map(this::decision).toList(),
                 hosts(changes),
-                AnalysisBodies.of(rollout, PolicyJson.read(rollout.policy()), names));
+                AnalysisBodies.of(rollout, PolicyJson.read(rollout.policy()), names, _ -> false));
     }
 
     private List<EvidenceHostDto> hosts(List<RolloutTarget.Refs> changes) {

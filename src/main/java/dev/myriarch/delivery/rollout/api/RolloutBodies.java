@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Rollouts and their waves as the API shows them. */
 public final class RolloutBodies {
@@ -101,6 +102,7 @@ public final class RolloutBodies {
             Optional<Estimate> estimate,
             CommitLookup.Cause cause,
             Person person,
+            Predicate<String> seesFleet,
             Map<String, String> names,
             Instant now) {
         Rollout rollout = view.rollout();
@@ -144,7 +146,7 @@ public final class RolloutBodies {
                 waiting.rollout().map(RolloutBodies::waiting),
                 estimate.map(RolloutBodies::estimate),
                 ActionRules.actions(view, person).stream().map(RolloutBodies::action).toList(),
-                AnalysisBodies.of(rollout, view.policy(), names),
+                AnalysisBodies.of(rollout, view.policy(), names, seesFleet),
                 changed.map(
                         each -> new ChangedHostsDto(each.agents(), each.hosts(), each.failed())));
     }

@@ -244,6 +244,7 @@ public final class RolloutHandlers {
                                 commits.cause(
                                         view.rollout(), request.required(Principal.class).fleets()),
                                 person(request),
+                                request.required(Principal.class).fleets()::sees,
                                 names.apply(RolloutBodies.references(view.rollout())),
                                 now)
                         .toValue());

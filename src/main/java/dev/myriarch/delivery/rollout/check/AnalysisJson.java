@@ -81,6 +81,7 @@ public final class AnalysisJson {
         entries.put("hosts", Value.ofTexts(finding.extent().hosts()));
         entries.put("affected", write(finding.extent().affected()));
         finding.measurement().ifPresent(each -> entries.put("measurement", write(each)));
+        finding.otherFleet().ifPresent(each -> entries.put("otherFleet", write(each)));
         finding.acceptance()
                 .ifPresent(each -> {
                     entries.put("acceptedBy", Value.of(each.by()));
@@ -108,7 +109,24 @@ public final class AnalysisJson {
                         agents(stored, "affected")),
                 stored.optionalObject("measurement").map(AnalysisJson::measurement),
                 stored.optionalText("acceptedBy")
-                        .map(by -> new CheckFinding.Acceptance(by, time(stored, "acceptedAt"))));
+                        .map(by -> new CheckFinding.Acceptance(by, time(stored, "acceptedAt"))),
+                stored.optionalObject("otherFleet")
+                        .map(other ->
+                                new CheckFinding.OtherFleet(
+                                        other.text("name"),
+                                        other.text("text"),
+                                        other.texts("hosts"))));
+    }
+
+    private static Value write(CheckFinding.OtherFleet other) {
+        return new Value.Mapping(
+                Map.of(
+                        "name",
+                        Value.of(other.name()),
+                        "text",
+                        Value.of(other.text()),
+                        "hosts",
+                        Value.ofTexts(other.hosts())));
     }
 
     private static Value write(Measurement measurement) {

@@ -7,16 +7,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** One thing that is wrong with a change, or that an operator has to confirm. */
+/**
+ * One thing that is wrong with a change, or that an operator has to confirm.
+ *
+ * @param otherFleet everything that the finding says about a fleet other than the rollout's. The
+ *     other components go into timelines, notifications and evidence, whoever reads them
+ */
 public record CheckFinding(
         Subject subject,
         Severity severity,
         String text,
         Extent extent,
         Optional<Measurement> measurement,
-        Optional<Acceptance> acceptance) {
+        Optional<Acceptance> acceptance,
+        Optional<OtherFleet> otherFleet) {
 
     public static final Comparator<CheckFinding> ORDER =
             Comparator.comparing((CheckFinding each) -> !each.isOpen())
@@ -65,6 +72,39 @@ public record CheckFinding(
      */
     public record Acceptance(String by, Instant at) {}
 
+    /** The text and hosts of a finding for readers who may see this fleet. */
+    public record OtherFleet(String name, String text, List<String> hosts) {
+        public OtherFleet {
+            hosts = hosts.stream().distinct().limit(Extent.MAX_HOSTS).toList();
+        }
+    }
+
+    /** Of a finding about the rollout's own fleet. */
+    public CheckFinding(
+            Subject subject,
+            Severity severity,
+            String text,
+            Extent extent,
+            Optional<Measurement> measurement,
+            Optional<Acceptance> acceptance) {
+        this(subject, severity, text, extent, measurement, acceptance, Optional.empty());
+    }
+
+    /** This finding for a reader who sees these fleets. */
+    public CheckFinding shownTo(Predicate<String> seesFleet) {
+        return otherFleet
+                .filter(other -> seesFleet.test(other.name))
+                .map(other ->
+                        new CheckFinding(
+                                subject,
+                                severity,
+                                other.text,
+                                new Extent(extent.wave, extent.since, extent.agents, other.hosts),
+                                measurement,
+                                acceptance))
+                .orElse(this);
+    }
+
     /** An open finding without figures. */
     public static CheckFinding of(Subject subject, Severity severity, String text, Extent extent) {
         return new CheckFinding(
@@ -81,7 +121,8 @@ public record CheckFinding(
     }
 
     public CheckFinding accepted(Acceptance by) {
-        return new CheckFinding(subject, severity, text, extent, measurement, Optional.of(by));
+        return new CheckFinding(
+                subject, severity, text, extent, measurement, Optional.of(by), otherFleet);
     }
 
     /** This finding with the agents of another one about the same subject. */
@@ -102,7 +143,7 @@ public record CheckFinding(
     }
 
     private CheckFinding with(Extent next) {
-        return new CheckFinding(subject, severity, text, next, measurement, acceptance);
+        return new CheckFinding(subject, severity, text, next, measurement, acceptance, otherFleet);
     }
 
     /** Whether an operator who accepted this finding has accepted the other one too. */
