@@ -6,6 +6,7 @@ import dev.myriarch.delivery.preview.api.AgentPreviewHandlers;
 import dev.myriarch.delivery.preview.api.PlanBodies;
 import dev.myriarch.delivery.preview.api.PlanHandlers;
 import dev.myriarch.delivery.preview.api.RenderingBodies;
+import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
@@ -13,6 +14,7 @@ import dev.myriarch.distribution.artifact.io.ComponentLists;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
 import dev.myriarch.fleet.assignment.InventoryScan;
 import dev.myriarch.fleet.assignment.api.InventoryCoverageHandlers;
+import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.redaction.SecretRedactor;
@@ -45,6 +47,9 @@ public final class PreviewCapability implements Capability {
                                 new RolloutViewsPg(core.database()),
                                 new RolloutStorePg(core.database()),
                                 core.stores().repository().rendered(),
+                                new Canaries(
+                                        new FlowStorePg(core.database()),
+                                        core.stores().repository().rendered()::find),
                                 () -> RolloutView.Surroundings.calm(settings.reconnectGrace()),
                                 settings.timezone()),
                         () -> UuidV7.create(core.clock().instant()),

@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.RolloutTarget.Refs;
+import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.Forecast;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.Change;
@@ -53,9 +54,11 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
             Optional<RolloutView> live,
             RolloutView.Surroundings surroundings,
             RolloutId nextId,
-            Set<AgentId> stopped) {
+            Set<AgentId> stopped,
+            Canaries canaries) {
         Situation withoutLive() {
-            return new Situation(fleet, goal, Optional.empty(), surroundings, nextId, stopped);
+            return new Situation(
+                    fleet, goal, Optional.empty(), surroundings, nextId, stopped, canaries);
         }
     }
 
@@ -167,7 +170,9 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
     }
 
     private static List<Change> plan(Situation situation, List<Candidate> agents, Instant now) {
-        return RolloutPlanner.plan(
+        return situation
+                .canaries()
+                .plan(
                         new FleetView(
                                 situation.fleet(),
                                 RolloutKind.CONFIG,
@@ -177,7 +182,7 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                                 Optional.empty(),
                                 situation.nextId(),
                                 situation.stopped()),
-                        now)
+                        view -> RolloutPlanner.plan(view, now))
                 .changes();
     }
 

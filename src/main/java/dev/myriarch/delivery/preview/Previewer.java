@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
@@ -58,6 +59,7 @@ public final class Previewer {
             RolloutViews views,
             RolloutStore store,
             RenderedConfigs rendered,
+            Canaries canaries,
             Supplier<RolloutView.Surroundings> surroundings,
             String timezone) {}
 
@@ -149,7 +151,7 @@ public final class Previewer {
         FleetRollout rollout =
                 members.touched().isEmpty()
                         ? new FleetRollout(List.of(), 0, Optional.empty())
-                        : rollout(candidate, fleet, members);
+                        : rollout(candidate, fleet, members, results.texts());
         Optional<VersionChange> version =
                 members.version()
                         .map(to ->
@@ -168,7 +170,8 @@ public final class Previewer {
                                 version));
     }
 
-    private FleetRollout rollout(Snapshot candidate, Fleet fleet, Members members) {
+    private FleetRollout rollout(
+            Snapshot candidate, Fleet fleet, Members members, Map<ConfigHash, byte[]> texts) {
         PolicySnapshot policy =
                 PolicySnapshot.of(
                         candidate,
@@ -200,7 +203,8 @@ public final class Previewer {
                         live,
                         surroundings,
                         new RolloutId(newId.get()),
-                        dryRun.stopped(candidate, fleet.name(), assigned)),
+                        dryRun.stopped(candidate, fleet.name(), assigned),
+                        rollouts.canaries().with(texts)),
                 members.touched(),
                 rollouts.views().candidates(fleet.name(), policy, members.touched().keySet()),
                 clock.instant());

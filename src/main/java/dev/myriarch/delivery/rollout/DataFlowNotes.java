@@ -30,6 +30,9 @@ public final class DataFlowNotes {
     /** Annotation: the fleet's report interval when the rollout was created. */
     private static final String INTERVAL = "selfTelemetryInterval";
 
+    private static final String REMOVES_CHECK =
+            "the change removes self-telemetry and alters a pipeline";
+
     private DataFlowNotes() {}
 
     /** The annotations of a new rollout; unchanged for a fleet without self-telemetry. */
@@ -56,8 +59,16 @@ public final class DataFlowNotes {
      */
     public static String whyUnchecked(Rollout rollout, int wave) {
         return rollout.annotations().at(UNCHECKED).equals(Value.of(wave))
-                ? ": the change removes self-telemetry and alters a pipeline, so no check can tell whether data still flows"
+                ? ": " + REMOVES_CHECK + ", so no check can tell whether data still flows"
                 : "";
+    }
+
+    /** Why a wave that has not been approved yet needs an approval beyond the policy's. */
+    public static Optional<String> whyUnchecked(Rollout rollout) {
+        return rollout.annotations().at(UNCHECKED) instanceof Value.Int(var wave)
+                        && rollout.waves().get(wave.intValue()).approval().isEmpty()
+                ? Optional.of(REMOVES_CHECK)
+                : Optional.empty();
     }
 
     /** The findings that keep the rollout paused. */

@@ -228,6 +228,9 @@ public final class FleetInDatabase implements AutoCloseable {
                         new RolloutViewsPg(database()),
                         rollouts(),
                         new RenderedConfigStorePg(database()),
+                        new Canaries(
+                                new FlowStorePg(database()),
+                                new RenderedConfigStorePg(database())::find),
                         () -> RolloutView.Surroundings.calm(Duration.ofMinutes(2)),
                         "UTC"),
                 () -> UuidV7.create(clock.instant()),

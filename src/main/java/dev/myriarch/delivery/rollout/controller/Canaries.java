@@ -27,10 +27,16 @@ import java.util.stream.Collectors;
  */
 public record Canaries(FlowStore flows, Function<ConfigHash, Optional<byte[]>> rendered) {
 
+    /** The same for configurations that are not stored yet. */
+    public Canaries with(Map<ConfigHash, byte[]> texts) {
+        return new Canaries(
+                flows, hash -> Optional.ofNullable(texts.get(hash)).or(() -> rendered.apply(hash)));
+    }
+
     /**
      * @param planner makes a plan of a view
      */
-    Decision plan(FleetView view, Function<FleetView, Decision> planner) {
+    public Decision plan(FleetView view, Function<FleetView, Decision> planner) {
         Decision plan = planner.apply(view);
         return plan.changes().stream()
                 .filter(Change.Create.class::isInstance)

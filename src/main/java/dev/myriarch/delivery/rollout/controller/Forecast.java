@@ -128,6 +128,7 @@ public final class Forecast {
                     approvals == 1
                             ? "1 wave requires approval"
                             : approvals + " waves require approval");
+            DataFlowNotes.whyUnchecked(rollout).ifPresent(reasons::add);
         }
         reasons.add(
                 policy.maxConcurrent() == 0

@@ -22,9 +22,12 @@ import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.delivery.rollout.plan.WaveAssignment.Availability;
 import dev.myriarch.delivery.rollout.plan.WaveAssignment.Member;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,37 +51,34 @@ final class NewRollout {
                         .map(AgentView.Link::since)
                         .min(Instant::compareTo)
                         .orElse(now);
-        List<List<AgentId>> assigned =
-                WaveAssignment.assign(
-                        view.nextId(),
-                        goal.policy().waves(),
-                        members.stream()
-                                .map(each ->
-                                        new Member(
-                                                each.agent().id(),
-                                                awaitsFix(view, each)
-                                                        ? Availability.AWAITING_FIX
-                                                        : Availability.of(
-                                                                each.agent(),
-                                                                goal.policy()
-                                                                        .timing()
-                                                                        .offlineGracePeriod(),
-                                                                servedSince,
-                                                                now),
-                                                each.attributes(),
-                                                view.canaries().rank(each.agent().id())))
-                                .toList());
+        Duration grace = goal.policy().timing().offlineGracePeriod();
+        List<Member> ranked =
+                members.stream()
+                        .map(each ->
+                                new Member(
+                                        each.agent().id(),
+                                        awaitsFix(view, each)
+                                                ? Availability.AWAITING_FIX
+                                                : Availability.of(
+                                                        each.agent(), grace, servedSince, now),
+                                        each.attributes(),
+                                        view.canaries().rank(each.agent().id())))
+                        .toList();
+        PolicySnapshot policy = policy(view, goal, ranked);
+        List<List<AgentId>> assigned = WaveAssignment.assign(view.nextId(), policy.waves(), ranked);
         Map<AgentId, Candidate> byId =
                 members.stream()
                         .collect(Collectors.toMap(each -> each.agent().id(), Function.identity()));
-        OptionalInt unchecked = uncheckedWave(view, goal, assigned);
+        OptionalInt unchecked =
+                losesCheck(view, goal)
+                        ? withAgents(assigned).skip(1).findFirst()
+                        : OptionalInt.empty();
         List<Rollout.Wave> waves = new ArrayList<>();
         List<RolloutTarget> targets = new ArrayList<>();
         for (int wave = 0; wave < assigned.size(); wave++) {
             waves.add(
                     wave(
-                            goal,
-                            wave,
+                            policy.waves().get(wave),
                             assigned.get(wave).isEmpty(),
                             unchecked.equals(OptionalInt.of(wave))));
             for (AgentId agent : assigned.get(wave)) {
@@ -98,7 +98,7 @@ final class NewRollout {
                         new Rollout.Change(
                                 view.kind(), view.fleet(), from(view, goal, targets), goal.to()),
                         new Rollout.Request(goal.origin(), goal.by(), goal.reason(), now),
-                        PolicyJson.write(goal.policy()),
+                        PolicyJson.write(policy),
                         new Value.Mapping(annotations),
                         Rollout.State.created(now),
                         waves);
@@ -115,23 +115,30 @@ final class NewRollout {
         return versions.size() == 1 ? versions.getFirst() : "";
     }
 
-    /**
-     * The wave that needs an approval because the change removes the data flow check: the one after
-     * the canary, or the only one.
-     */
-    private static OptionalInt uncheckedWave(FleetView view, Goal goal, List<List<AgentId>> waves) {
-        boolean losesCheck =
-                view.canaries().losesTelemetry()
-                        && DataFlowNotes.interval(goal.annotations()).isEmpty()
-                        && RolloutPurpose.of(goal.annotations()) == RolloutPurpose.CHANGE;
-        return IntStream.range(0, waves.size())
-                .filter(wave -> losesCheck && !waves.get(wave).isEmpty())
-                .limit(2)
-                .max();
+    /** If the change removes the data flow check, the wave after the canary needs an approval. */
+    private static boolean losesCheck(FleetView view, Goal goal) {
+        return view.canaries().losesTelemetry()
+                && DataFlowNotes.interval(goal.annotations()).isEmpty()
+                && RolloutPurpose.of(goal.annotations()) == RolloutPurpose.CHANGE;
     }
 
-    private static Rollout.Wave wave(Goal goal, int index, boolean isEmpty, boolean isUnchecked) {
-        var declared = goal.policy().waves().get(index);
+    /** A change that removes the check gets a canary if the policy puts all agents in one wave. */
+    private static PolicySnapshot policy(FleetView view, Goal goal, List<Member> members) {
+        PolicySnapshot policy = goal.policy();
+        if (!losesCheck(view, goal) || members.size() < 2) {
+            return policy;
+        }
+        int[] used =
+                withAgents(WaveAssignment.assign(view.nextId(), policy.waves(), members)).toArray();
+        return used.length == 1 ? policy.withCanaryBefore(used[0]) : policy;
+    }
+
+    private static IntStream withAgents(List<List<AgentId>> waves) {
+        return IntStream.range(0, waves.size()).filter(wave -> !waves.get(wave).isEmpty());
+    }
+
+    private static Rollout.Wave wave(
+            RolloutPolicy.Wave declared, boolean isEmpty, boolean isUnchecked) {
         return Rollout.Wave.planned(
                 declared.name(),
                 declared.requireApproval() || isUnchecked,

@@ -144,6 +144,23 @@ public record PolicySnapshot(
                 Gates.DEFAULT);
     }
 
+    /** With a wave of one agent before this wave, whose approval and checks it has too. */
+    public PolicySnapshot withCanaryBefore(int index) {
+        Wave wave = waves.get(index);
+        List<Wave> all = new ArrayList<>(waves);
+        all.add(
+                index,
+                new Wave(
+                        wave.name() + "-canary",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(1),
+                        wave.requireApproval(),
+                        wave.checks()));
+        return new PolicySnapshot(
+                source, all, maxConcurrent, timing, failureThreshold, onFailure, windows, gates);
+    }
+
     /** Without approvals and maintenance windows. Waves, checks, limits and freezes stay. */
     public PolicySnapshot expedited() {
         return new PolicySnapshot(

@@ -10,6 +10,7 @@ import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.delivery.preview.Preview;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -21,6 +22,7 @@ import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,7 @@ final class CanaryAnalysisPgTest {
             "waves: [{name: canary, count: 1}, {name: all, percent: 100}]\n";
     private static final String APPROVED =
             "waves: [{name: canary, count: 1}, {name: all, percent: 100, requireApproval: true}]\n";
+    private static final String ONE_WAVE = "waves: [{name: all, percent: 100}]\n";
     private static final Duration MINUTES = Duration.ofMinutes(3);
 
     private static List<String> open(ReportingFleet fleet) {
@@ -310,6 +313,35 @@ final class CanaryAnalysisPgTest {
 
             assertThat(fleet.runUntilStopped().state().status()).isEqualTo(WAITING_APPROVAL);
             assertThat(running(fleet, 3, "bad")).hasSize(1);
+        }
+    }
+
+    @Test
+    void removingSelfTelemetryInOneWaveGetsACanary() {
+        try (ReportingFleet fleet = new ReportingFleet(3, ONE_WAVE, ON, HEALTHY)) {
+            Preview.PlannedRollout planned =
+                    fleet.database
+                            .previewer()
+                            .of(fleet.repository("bad", "").snapshot("next"), _ -> Optional.empty())
+                            .fleets()
+                            .getFirst()
+                            .rollout()
+                            .orElseThrow();
+            assertThat(planned.waves())
+                    .containsExactly(
+                            new Preview.PlannedWave("all-canary", 1, 0, false),
+                            new Preview.PlannedWave("all", 2, 0, true));
+            assertThat(planned.estimate().orElseThrow().because())
+                    .contains("removes self-telemetry");
+
+            fleet.commit("bad", "");
+
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(WAITING_APPROVAL);
+            assertThat(running(fleet, 3, "bad")).hasSize(1);
+
+            fleet.act(OperatorAction.APPROVE);
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);
+            assertThat(running(fleet, 3, "bad")).hasSize(3);
         }
     }
 

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -48,6 +50,9 @@ final class ReportingFleet implements AutoCloseable {
 
     /** Rates of single hosts, by their number, whatever they run. */
     final Map<Integer, Rates> ownRates = new HashMap<>();
+
+    /** Hosts that do not react to an offer. */
+    final Set<Integer> stuck = new HashSet<>();
 
     /** Further fields of the blueprint in later commits. */
     String blueprint = "";
@@ -77,6 +82,10 @@ final class ReportingFleet implements AutoCloseable {
     }
 
     void commit(String change, String selfTelemetry) {
+        database.activate("r" + ++revision, repository(change, selfTelemetry));
+    }
+
+    TestRepository repository(String change, String selfTelemetry) {
         String config =
                 """
                 receivers: {otlp: {protocols: {http: {}}}}
@@ -84,12 +93,10 @@ final class ReportingFleet implements AutoCloseable {
                 service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
                 """
                         .formatted(change);
-        database.activate(
-                "r" + ++revision,
-                TestRepository.empty()
-                        .object("RolloutPolicy", "default", policy)
-                        .object("Blueprint", "b", blueprint + "config:\n" + config.indent(2))
-                        .object("Fleet", "f", "selector: {}\nblueprint: b\n" + selfTelemetry));
+        return TestRepository.empty()
+                .object("RolloutPolicy", "default", policy)
+                .object("Blueprint", "b", blueprint + "config:\n" + config.indent(2))
+                .object("Fleet", "f", "selector: {}\nblueprint: b\n" + selfTelemetry);
     }
 
     /** Commits a change with these rates, and runs until the rollout stops. */
@@ -175,7 +182,7 @@ final class ReportingFleet implements AutoCloseable {
     private void apply(int number) {
         ConfigHash desired = database.assignment(number).desired().orElseThrow();
         Host host = hosts.get(number);
-        if (host == null || !host.running().equals(desired)) {
+        if (host == null || (!host.running().equals(desired) && !stuck.contains(number))) {
             String text =
                     new String(
                             new RenderedConfigStorePg(database.database())
