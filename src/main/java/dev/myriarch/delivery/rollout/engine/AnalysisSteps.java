@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
@@ -14,6 +15,7 @@ import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
@@ -48,6 +50,9 @@ final class AnalysisSteps {
     /** A round without a result by then is requested again. */
     private static final Duration RETRY = Duration.ofSeconds(30);
 
+    /** By then a rolled-back agent has enough new reports, or those of the failure are stale. */
+    private static final int NEW_BASELINE_INTERVALS = 6;
+
     /** Annotation: the IDs of the findings for which the analysis, and nothing else, has paused. */
     private static final String PAUSED_FOR = "pausedForFindings";
 
@@ -58,7 +63,8 @@ final class AnalysisSteps {
 
     /**
      * Whether the agent is about to get the change. An executor may restart the collector before it
-     * responds, so the call counts too. An agent that has had the change keeps its first baseline.
+     * responds, so the call counts too. After a failed attempt the agent keeps its baseline, unless
+     * it has since run what it had before for long enough to give a new one.
      */
     static boolean needsBaseline(DecisionContext context, TargetView view, RolloutTarget after) {
         RolloutTarget before = view.target();
@@ -71,12 +77,28 @@ final class AnalysisSteps {
                 before.state().attempt() > 0
                         && before.observations().before() == Observations.Before.HARMED;
         return TargetStarter.isWaiting(before)
-                && !hasFailed
                 && (isOffered || (!before.hasSlot() && after.hasSlot()))
                 && view.agent()
                         .filter(agent ->
                                 !TargetRefMatcher.has(context.kind(), agent, after.refs().to()))
+                        .filter(agent ->
+                                !hasFailed || isRolledBackLongEnough(context, agent, before))
                         .isPresent();
+    }
+
+    /** A configuration is confirmed by a status, and a version by a new connection. */
+    private static boolean isRolledBackLongEnough(
+            DecisionContext context, AgentView agent, RolloutTarget target) {
+        Instant since =
+                context.kind() == RolloutKind.CONFIG
+                        ? agent.running().config().map(told -> told.at()).orElse(context.now())
+                        : agent.link().since();
+        Duration needed =
+                DataFlowNotes.interval(context.rollout())
+                        .orElseThrow()
+                        .multipliedBy(NEW_BASELINE_INTERVALS);
+        return TargetRefMatcher.has(context.kind(), agent, target.refs().from())
+                && !context.now().isBefore(since.plus(needed));
     }
 
     /** Requests the round that is due. */

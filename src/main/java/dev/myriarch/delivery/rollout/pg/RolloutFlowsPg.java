@@ -29,6 +29,7 @@ final class RolloutFlowsPg {
      * An agent that still has an unfinished change, which has not passed, keeps the baseline from
      * before that change. Otherwise a fix that does not help would pass as "broken before". An
      * agent that was rolled back has a baseline of its own again once its new process has reported.
+     * Stale reports may be those of a failed attempt, so they replace no stored baseline.
      */
     private static final String NOTE_BASELINE =
             """
@@ -50,6 +51,7 @@ final class RolloutFlowsPg {
               ORDER BY o.created_at DESC LIMIT 1) earlier ON true
             WHERE r.id = ?
             ON CONFLICT (rollout_id, agent_id) DO UPDATE SET baseline = EXCLUDED.baseline, before = EXCLUDED.before
+              WHERE ? OR rollout_flows.baseline IS NULL AND rollout_flows.before IS NULL
             """
                     .formatted(DataFlowNotes.ACCEPTED);
 
@@ -90,7 +92,8 @@ final class RolloutFlowsPg {
                                                         each.samples().getLast().processStart())
                                                 .orElse(null))
                                 .instant(now)
-                                .uuid(rollout.uuid()));
+                                .uuid(rollout.uuid())
+                                .bool(baseline.filter(FlowBaseline::wasReporting).isPresent()));
             }
             int[] _ = jdbc.batch(NOTE_BASELINE, rows);
         }

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What the engine does with the analysis over time: later rounds, acceptance, proof and rollback.
@@ -342,6 +344,36 @@ final class CanaryAnalysisPgTest {
             fleet.act(OperatorAction.APPROVE);
             assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);
             assertThat(running(fleet, 3, "bad")).hasSize(3);
+        }
+    }
+
+    @Test
+    void aRetryLongAfterARollbackIsComparedWithTheReportsSince() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(1, WAVES + "rollbackFailedAgents: true", ON, HEALTHY)) {
+            fleet.rollOut("bad", UNAUTHORIZED);
+            fleet.rates = _ -> new Rates("otlp_http/gateway", 10, 0, 10, 0, 0);
+            fleet.runFor(Duration.ofMinutes(4));
+
+            fleet.act(OperatorAction.RETRY_FAILED);
+
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4})
+    void aRetryIsNotComparedWithTheFailedAttempt(int silentMinutes) {
+        try (ReportingFleet fleet =
+                new ReportingFleet(1, WAVES + "rollbackFailedAgents: true", ON, HEALTHY)) {
+            fleet.rollOut("bad", UNAUTHORIZED);
+            fleet.rates = change -> change.equals("bad") ? UNAUTHORIZED : Rates.SILENT;
+            fleet.runFor(Duration.ofMinutes(silentMinutes));
+
+            fleet.act(OperatorAction.RETRY_FAILED);
+            fleet.runUntilStopped();
+
+            assertThat(fleet.started()).containsExactly("failed data_flow");
         }
     }
 
