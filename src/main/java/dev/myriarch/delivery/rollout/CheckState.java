@@ -71,11 +71,6 @@ public record CheckState(
                 check.name(), Standing.CHECKING, 0, now, now, Optional.empty(), "", List.of());
     }
 
-    /** Whether the wave may be over as far as this check goes. */
-    public boolean isOver() {
-        return result() == CheckResult.PASSED || result() == CheckResult.INCONCLUSIVE;
-    }
-
     public boolean isOpen() {
         return standing == Standing.CHECKING;
     }

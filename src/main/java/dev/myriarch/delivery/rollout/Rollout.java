@@ -75,7 +75,8 @@ public record Rollout(
             }
         }
         boolean isLookedAt =
-                waves.get(state.currentWave()).checks().stream().anyMatch(check -> !check.isOver());
+                waves.get(state.currentWave()).checks().stream()
+                        .anyMatch(check -> !check.result().endsWave());
         boolean isFlowOpen =
                 analysis.filter(each -> each.progress().pending() > 0).isPresent()
                         || !DataFlowNotes.pausing(this).isEmpty();

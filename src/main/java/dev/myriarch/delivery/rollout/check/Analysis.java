@@ -84,6 +84,17 @@ public record Analysis(
         return findings.stream().filter(CheckFinding::pauses).toList();
     }
 
+    /** A part's text starts with its name, which is the detail of its finding. */
+    public boolean hasUnprovenWithoutFinding() {
+        return unproven.stream()
+                .anyMatch(text ->
+                        findings.stream()
+                                .map(CheckFinding::subject)
+                                .noneMatch(subject ->
+                                        subject.code() == FindingCode.UNPROVEN
+                                                && text.startsWith(subject.detail() + ": ")));
+    }
+
     public List<CheckFinding> regressions() {
         return findings.stream()
                 .filter(each -> each.severity() == CheckFinding.Severity.REGRESSION)

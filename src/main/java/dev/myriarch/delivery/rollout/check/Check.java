@@ -8,4 +8,10 @@ public interface Check {
 
     /** Open findings before accepted ones, the most severe first. */
     List<CheckFinding> findings();
+
+    static Check of(CheckResult result, List<CheckFinding> findings) {
+        record Stated(CheckResult result, List<CheckFinding> findings) implements Check {}
+
+        return new Stated(result, findings);
+    }
 }

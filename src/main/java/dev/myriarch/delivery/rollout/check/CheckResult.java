@@ -10,6 +10,11 @@ public enum CheckResult {
     INCONCLUSIVE,
     PASSED;
 
+    /** Whether the check lets a wave end. */
+    public boolean endsWave() {
+        return this == INCONCLUSIVE || this == PASSED;
+    }
+
     /** Text in the API: lower case. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);

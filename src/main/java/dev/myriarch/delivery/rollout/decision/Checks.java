@@ -19,6 +19,8 @@ import java.util.Optional;
 
 /** All checks of a rollout, whatever they measure. */
 public final class Checks {
+    private static final Check NOT_STARTED = Check.of(CheckResult.PENDING, List.of());
+
     private Checks() {}
 
     /**
@@ -50,7 +52,9 @@ public final class Checks {
                                     declared.name(),
                                     kind,
                                     Optional.of(index),
-                                    new OfWave(index, wave, state)));
+                                    state.isPresent()
+                                            ? ofWave(rollout, index, state.get())
+                                            : NOT_STARTED));
                 }
             }
         }
@@ -61,55 +65,42 @@ public final class Checks {
     private static Check dataFlow(Rollout rollout) {
         return rollout.analysis()
                 .<Check>map(each -> each)
-                .orElseGet(() -> new OfSummaries(rollout));
+                .orElseGet(() -> Check.of(ofSummaries(rollout), DataFlowNotes.findings(rollout)));
     }
 
-    private record OfSummaries(Rollout rollout) implements Check {
-        @Override
-        public CheckResult result() {
-            if (agents(FlowFinding.Outcome.FAILED) > 0
-                    || !DataFlowNotes.pausing(rollout).isEmpty()) {
-                return CheckResult.FAILED;
-            }
-            return agents(FlowFinding.Outcome.PASSED) + agents(FlowFinding.Outcome.LOWER_VOLUME) > 0
-                    ? CheckResult.PASSED
-                    : CheckResult.PENDING;
+    private static CheckResult ofSummaries(Rollout rollout) {
+        if (hasAgents(rollout, FlowFinding.Outcome.FAILED)
+                || !DataFlowNotes.pausing(rollout).isEmpty()) {
+            return CheckResult.FAILED;
         }
-
-        private int agents(FlowFinding.Outcome outcome) {
-            return rollout.waves().stream()
-                    .flatMap(wave -> wave.dataFlow().stream())
-                    .mapToInt(flow -> flow.summary().agents(outcome))
-                    .sum();
-        }
-
-        @Override
-        public List<CheckFinding> findings() {
-            return DataFlowNotes.findings(rollout);
-        }
+        return hasAgents(rollout, FlowFinding.Outcome.PASSED)
+                        || hasAgents(rollout, FlowFinding.Outcome.LOWER_VOLUME)
+                ? CheckResult.PASSED
+                : CheckResult.PENDING;
     }
 
-    private record OfWave(int index, Rollout.Wave wave, Optional<CheckState> state)
-            implements Check {
-        @Override
-        public CheckResult result() {
-            return state.map(CheckState::result).orElse(CheckResult.PENDING);
-        }
+    private static boolean hasAgents(Rollout rollout, FlowFinding.Outcome outcome) {
+        return rollout.waves().stream()
+                .flatMap(wave -> wave.dataFlow().stream())
+                .anyMatch(flow -> flow.summary().agents(outcome) > 0);
+    }
 
-        @Override
-        public List<CheckFinding> findings() {
-            return state.filter(each -> each.result() == CheckResult.FAILED).stream()
-                    .map(each ->
-                            CheckFinding.of(
-                                    Subject.of(FindingCode.CHECK_FAILED, each.name()),
-                                    CheckFinding.Severity.FAIL,
-                                    CheckTexts.failed(Rollout.Wave.label(index, wave.name()), each),
-                                    new CheckFinding.Extent(
-                                            index,
-                                            each.since(),
-                                            wave.counts().of(TargetStatus.SUCCEEDED),
-                                            List.of())))
-                    .toList();
+    /** A Prometheus query, or the pipelines' errors. */
+    public static Check ofWave(Rollout rollout, int index, CheckState state) {
+        if (state.result() != CheckResult.FAILED) {
+            return Check.of(state.result(), List.of());
         }
+        Rollout.Wave wave = rollout.waves().get(index);
+        CheckFinding finding =
+                CheckFinding.of(
+                        Subject.of(FindingCode.CHECK_FAILED, state.name()),
+                        CheckFinding.Severity.FAIL,
+                        CheckTexts.failed(Rollout.Wave.label(index, wave.name()), state),
+                        new CheckFinding.Extent(
+                                index,
+                                state.since(),
+                                wave.counts().of(TargetStatus.SUCCEEDED),
+                                List.of()));
+        return Check.of(CheckResult.FAILED, List.of(finding));
     }
 }

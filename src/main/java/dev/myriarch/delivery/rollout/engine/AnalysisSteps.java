@@ -13,7 +13,9 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.Check;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
@@ -134,14 +136,38 @@ final class AnalysisSteps {
                                         draft.context().now())));
     }
 
-    /** Whether a current round has left no changed agent to wait for. */
-    static boolean isSettled(RolloutDraft draft) {
-        return !draft.context().checksDataFlow()
-                || draft.waves().stream().noneMatch(WaveDraft::hasSuccess)
-                || draft.analysis()
-                        .filter(each -> each.progress().pending() == 0)
-                        .filter(each -> !each.schedule().isOverdue(draft.context().now()))
-                        .isPresent();
+    /**
+     * The data flow as a check of the current wave. Findings that fail agents are left to the
+     * failure threshold.
+     */
+    static Check check(RolloutDraft draft) {
+        DecisionContext context = draft.context();
+        Analysis analysis =
+                draft.analysis()
+                        .orElseGet(() ->
+                                Analysis.begin(
+                                        context.now(), DataFlowNotes.findings(context.rollout())));
+        CheckResult result;
+        if (!analysis.pausing().isEmpty()) {
+            result = CheckResult.FAILED;
+        } else if (!context.checksDataFlow()
+                || draft.waves().stream().noneMatch(WaveDraft::hasSuccess)) {
+            result = CheckResult.INCONCLUSIVE;
+        } else if (analysis.progress().pending() > 0
+                || analysis.schedule().isOverdue(context.now())
+                || owesFinding(draft, analysis)) {
+            result = CheckResult.PENDING;
+        } else {
+            result = analysis.unproven().isEmpty() ? CheckResult.PASSED : CheckResult.INCONCLUSIVE;
+        }
+        return Check.of(result, analysis.pausing());
+    }
+
+    /** The round still counted on a target that has ended since, so the next one pauses. */
+    private static boolean owesFinding(RolloutDraft draft, Analysis analysis) {
+        return draft.context().policy().gates().dataFlow().pausesIfInconclusive()
+                && draft.waves().stream().allMatch(WaveDraft::isSettled)
+                && analysis.hasUnprovenWithoutFinding();
     }
 
     /** Ignores a round that another leader has answered, or that an operator has overtaken. */
@@ -306,11 +332,8 @@ final class AnalysisSteps {
     }
 
     private static List<CheckFinding> pausing(RolloutDraft draft) {
-        return draft
-                .analysis()
-                .map(Analysis::findings)
-                .orElseGet(() -> DataFlowNotes.findings(draft.context().rollout()))
-                .stream()
+        return draft.checks()
+                .flatMap(each -> each.findings().stream())
                 .filter(CheckFinding::pauses)
                 .toList();
     }

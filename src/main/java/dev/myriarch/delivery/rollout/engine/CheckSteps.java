@@ -33,14 +33,11 @@ final class CheckSteps {
         }
     }
 
-    /**
-     * Whether nothing stands between the current wave, whose agents are through, and its end. Asks
-     * the checks that are due.
-     */
-    static boolean letPass(RolloutDraft draft) {
+    /** Asks the checks that are due in the current wave, whose agents are through. */
+    static void request(RolloutDraft draft) {
         WaveDraft wave = draft.wave();
         if (declared(draft).isEmpty() || !wave.isTried()) {
-            return true;
+            return;
         }
         Instant now = draft.context().now();
         if (wave.checks().isEmpty()) {
@@ -63,7 +60,6 @@ final class CheckSteps {
                 draft.wake(askedAgain(check.nextAt(), now));
             }
         }
-        return wave.checks().stream().allMatch(CheckState::isOver);
     }
 
     /** The same time whenever it is computed until then. */
@@ -109,8 +105,7 @@ final class CheckSteps {
                 ForwardPass.stop(draft, text);
             }
         }
-        boolean isThrough = draft.wave().checks().stream().noneMatch(CheckState::isOpen);
-        draft.wake(isThrough ? now : next.isOpen() ? next.nextAt() : now);
+        draft.wake(next.isOpen() ? next.nextAt() : now);
         return draft.decision();
     }
 

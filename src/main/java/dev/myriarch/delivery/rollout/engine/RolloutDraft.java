@@ -10,8 +10,10 @@ import dev.myriarch.delivery.rollout.RolloutTarget.State;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.Check;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.Checks;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.Effect;
@@ -29,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The working copy of a rollout during one decision. It collects the changes and effects of each
@@ -137,6 +140,18 @@ public final class RolloutDraft {
     void setChecks(List<CheckState> next) {
         changes.add(new RolloutChange.SetChecks(currentWave, next));
         wave().set(next);
+    }
+
+    /** The checks of the current wave, whatever they measure. */
+    Stream<Check> checks() {
+        return Stream.concat(
+                Stream.of(AnalysisSteps.check(this)),
+                wave().checks().stream()
+                        .map(each -> Checks.ofWave(context.rollout(), currentWave, each)));
+    }
+
+    boolean checksEndWave() {
+        return checks().allMatch(each -> each.result().endsWave());
     }
 
     Optional<Analysis> analysis() {

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.CheckState;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -24,10 +23,7 @@ public final class WaveSteps {
     /** Whether the current wave is over, or nothing stands before its approval any more. */
     static boolean isDue(RolloutDraft draft) {
         WaveDraft wave = draft.wave();
-        boolean isOver =
-                wave.isSettled()
-                        && wave.checks().stream().noneMatch(CheckState::isOpen)
-                        && AnalysisSteps.isSettled(draft);
+        boolean isOver = wave.isSettled() && draft.checksEndWave();
         return !isBusyBefore(draft) && (isOver || (!wave.hasBegun() && !awaitsAgent(draft)));
     }
 
@@ -71,7 +67,8 @@ public final class WaveSteps {
                     run(draft);
                     yield false;
                 }
-                if (!CheckSteps.letPass(draft) || !AnalysisSteps.isSettled(draft)) {
+                CheckSteps.request(draft);
+                if (!draft.checksEndWave()) {
                     run(draft);
                     yield false;
                 }
@@ -80,7 +77,7 @@ public final class WaveSteps {
                 yield next(draft);
             }
             case COMPLETED, SKIPPED -> {
-                if (!wave.isSettled() || !AnalysisSteps.isSettled(draft)) {
+                if (!wave.isSettled() || !draft.checksEndWave()) {
                     run(draft);
                     yield false;
                 }

@@ -378,6 +378,29 @@ final class CanaryAnalysisPgTest {
     }
 
     @Test
+    void aPolicyPausesWhenTheLastHostThatCouldProveTheChangeTimesOut() {
+        String policy =
+                ONE_WAVE
+                        + """
+                        dataFlow: {onInconclusive: pause}
+                        applyTimeout: 1m
+                        failureThreshold: {maxFailedPercent: 90}
+                        """;
+        try (ReportingFleet fleet = new ReportingFleet(2, policy, ON, IDLE)) {
+            fleet.commit("next", ON);
+            fleet.runFor(Duration.ofSeconds(30));
+            int last = running(fleet, 2, "good").getFirst();
+            fleet.ownRates.put(last, HEALTHY);
+            fleet.stuck.add(last);
+
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
+            assertThat(fleet.started())
+                    .containsExactlyInAnyOrder("succeeded unproven", "failed apply_timeout");
+            assertThat(open(fleet)).singleElement().asString().startsWith("unproven:");
+        }
+    }
+
+    @Test
     void aRegressionIsReportedOnceAndOnlyWithinAnHour() {
         try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
             fleet.rollOut("next", HEALTHY);
