@@ -3110,6 +3110,10 @@ components:
           items: {$ref: "#/components/schemas/FleetCounts"}
         unassigned: {type: integer, format: int64, description: Collectors without a fleet}
         activeRollouts: {type: array, items: {$ref: "#/components/schemas/RolloutSummary"}}
+        regressions:
+          type: array
+          description: Completed rollouts with an open regression
+          items: {$ref: "#/components/schemas/RolloutSummary"}
         gitops: {$ref: "#/components/schemas/GitOpsBrief"}
         facets:
           description: Counts of collectors
@@ -5590,7 +5594,8 @@ components:
       type: object
       description: >-
         The agents that report the rollout's configuration or version now, or are still offered it.
-        Present while the rollout is paused, failed or aborted.
+        Present while the rollout is paused, failed or aborted. In any other status it has only the
+        failed agents, and is absent if none of them has the change.
       required: [agents, hosts, failedAgents]
       properties:
         agents: {type: integer}
@@ -5625,7 +5630,7 @@ components:
         watchedUntil:
           type: string
           format: date-time
-          description: Until when a regression of the completed rollout is reported
+          description: Until when a new regression of the completed rollout is reported
     AnalysisCheck:
       type: object
       required: [name, kind, result]
@@ -5661,7 +5666,7 @@ components:
         agents: {type: integer, description: "Agents with the finding; for senders_failing, the senders"}
         hosts:
           type: array
-          description: Up to 5 of their host names
+          description: Up to 5 of their host names; of senders only if the caller may see their fleet
           items: {type: string}
         unit:
           type: string

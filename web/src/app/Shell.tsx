@@ -87,7 +87,9 @@ export function Shell() {
 function Rail() {
   const { pathname } = useLocation();
   const stats = useQuery(statsQuery);
-  const waiting = stats.data?.activeRollouts.filter(needsPerson).length ?? 0;
+  const waiting =
+    (stats.data?.activeRollouts.filter(needsPerson).length ?? 0) +
+    (stats.data?.regressions?.length ?? 0);
   const gitFailed = stats.data?.gitops.state === 'error';
   const { rail } = usePages();
   const isHere = (page: Page) =>

@@ -107,6 +107,19 @@ describe('what needs attention', () => {
     ]);
   });
 
+  it('lists a completed rollout with a regression', () => {
+    const rollout = {
+      id: 'r1',
+      fleetName: 'web',
+      status: 'completed',
+      counts: {},
+      regression: 'otlp: logs stopped',
+    } as Stats['activeRollouts'][number];
+    expect(itemsOf({ ...WELL, regressions: [rollout] })).toMatchObject([
+      { text: 'Rollout of web: regression', to: '/rollouts/r1' },
+    ]);
+  });
+
   it('is nothing when all is well', () => {
     expect(itemsOf(WELL)).toEqual([]);
   });

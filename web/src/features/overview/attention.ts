@@ -118,11 +118,11 @@ function troubleItem(trouble: Trouble): Item {
 
 /** What somebody has to look at, most urgent first. */
 export function itemsOf(
-  stats: Pick<Stats, 'facets' | 'troubles' | 'activeRollouts' | 'gitopsStatus'>,
+  stats: Pick<Stats, 'facets' | 'troubles' | 'activeRollouts' | 'regressions' | 'gitopsStatus'>,
 ): Item[] {
   const offline = countOf(stats.facets, 'state', 'offline');
   return [
-    ...rolloutItems(stats.activeRollouts),
+    ...rolloutItems([...(stats.regressions ?? []), ...stats.activeRollouts]),
     ...gitopsItem(stats.gitopsStatus),
     ...stats.troubles.map(troubleItem),
     ...(offline > 0

@@ -99,6 +99,14 @@ it('keeps the most common error when more agents failed than the findings explai
   screen.getByText('No agent has the change now.');
 });
 
+it('names the failed agents that keep the change of a completed rollout', async () => {
+  await show(PAUSED, () => ({
+    status: 'completed',
+    stillChanged: { agents: 1, failedAgents: 1, hosts: ['web-1'] },
+  }));
+  screen.getByText('1 failed agent still has the change: web-1');
+});
+
 it('accepts only the finding whose button was pressed', async () => {
   const accepted = { ...fall('journald'), acceptedBy: 'user:1', acceptedByName: 'admin' };
   const { api } = await show(PAUSED, ({ waves, actions }) => ({

@@ -29,7 +29,7 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
         <>
           {finding && <FindingExtent rollout={rollout} finding={finding} />}
           {isRegression && <PrecedingChange rollout={rollout} />}
-          {stillChanged && <p>{stillChangedText(stillChanged)}</p>}
+          {stillChanged && <p>{stillChangedText(stillChanged, status)}</p>}
         </>
       }
       chart={finding && finding.series.length > 0 && <FindingChart finding={finding} />}

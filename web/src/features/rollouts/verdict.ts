@@ -32,13 +32,17 @@ export function hostsText({ hosts, agents }: { hosts: readonly string[]; agents:
   return hosts.join(', ') + (agents > hosts.length ? ` and ${agents - hosts.length} more` : '');
 }
 
-/** Which agents a stopped rollout has left with the change. */
-export function stillChangedText(changed: NonNullable<Rollout['stillChanged']>): string {
+/** Which agents still have the change. Of a rollout that has not stopped, only the failed ones. */
+export function stillChangedText(
+  changed: NonNullable<Rollout['stillChanged']>,
+  status: Rollout['status'],
+): string {
   const { agents, failedAgents, hosts } = changed;
   if (agents === 0) return 'No agent has the change now.';
   const failed = failedAgents > 0 && failedAgents < agents ? ` (${failedAgents} failed)` : '';
   const names = hostsText({ agents, hosts: hosts.slice(0, 3) });
-  return `${plural(agents, 'agent')} still ${agents === 1 ? 'has' : 'have'} the change${failed}: ${names}`;
+  const noun = ['paused', 'failed', 'aborted'].includes(status) ? 'agent' : 'failed agent';
+  return `${plural(agents, noun)} still ${agents === 1 ? 'has' : 'have'} the change${failed}: ${names}`;
 }
 
 function nextStep({ kind, purpose }: Rollout, { severity }: AnalysisFinding): string {

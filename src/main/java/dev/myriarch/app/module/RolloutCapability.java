@@ -356,6 +356,10 @@ public final class RolloutCapability implements Capability {
         return handlers.live(scope);
     }
 
+    List<RolloutSummaryDto> regressed(FleetScope scope) {
+        return handlers.regressed(scope);
+    }
+
     Optional<FleetPinDto> pin(String fleet) {
         return reverts.pin(fleet);
     }

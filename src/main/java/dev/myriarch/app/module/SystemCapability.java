@@ -92,6 +92,7 @@ public final class SystemCapability implements Capability {
                                 sources.notifications()::failingChannels,
                                 shared(sources.fleets()::counts),
                                 sources.rollouts()::live,
+                                sources.rollouts()::regressed,
                                 sources.gitops().overview()::status),
                         core.clock());
         filters = new SavedFilterHandlers(new SavedFilterStorePg(core.database()), core.clock());

@@ -38,4 +38,9 @@ public enum RolloutStatus {
     public static RolloutStatus of(String text) {
         return valueOf(text.toUpperCase(Locale.ROOT));
     }
+
+    /** Whether it has stopped part-way, so that even agents that succeeded may need a rollback. */
+    public boolean isStopped() {
+        return this == PAUSED || this == FAILED || this == ABORTED;
+    }
 }

@@ -31,7 +31,13 @@ public interface RolloutStore {
     /** Rollouts with an analysis that completed after this time. */
     List<Rollout> watched(Instant since);
 
-    /** The started targets whose agents report the change now, or are still offered it. */
+    /** Completed rollouts with an open regression, the oldest first. */
+    List<Rollout> regressed(Instant now);
+
+    /**
+     * The started targets whose agents report the change now, or are still offered it. Unless the
+     * rollout {@linkplain RolloutStatus#isStopped has stopped}, only the failed ones.
+     */
     ChangedHosts stillChanged(Rollout rollout);
 
     /**

@@ -24,9 +24,9 @@ final class NextCommands {
         String status = ResponseFields.text(rollout, "status");
         boolean hasFailures =
                 severities.contains("fail") || ResponseFields.number(rollout, "counts.failed") > 0;
-        boolean isStopped = ResponseFields.at(rollout, "stillChanged").isPresent();
+        boolean isLeftChanged = ResponseFields.at(rollout, "stillChanged").isPresent();
         List<List<String>> rows = new ArrayList<>();
-        if (!open.isEmpty() || (hasFailures && isStopped)) {
+        if (!open.isEmpty() || (hasFailures && isLeftChanged)) {
             add(
                     rows,
                     command(rollout, "rollback", "rollback", ""),
@@ -50,6 +50,11 @@ final class NextCommands {
             lines.addFirst(status.equals("paused") ? "Next, commit a fix or run:" : "Next:");
         }
         return lines;
+    }
+
+    static boolean isStopped(Value rollout) {
+        return List.of("paused", "failed", "aborted")
+                .contains(ResponseFields.text(rollout, "status"));
     }
 
     /** Empty if the rollout accepts no finding now. */

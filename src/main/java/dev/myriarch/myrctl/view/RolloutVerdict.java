@@ -38,7 +38,7 @@ public final class RolloutVerdict {
         return open;
     }
 
-    /** Empty if the rollout has no checks and has not stopped. */
+    /** Empty if the rollout has no checks, has not stopped, and left no failed host changed. */
     public String text() {
         List<String> lines = new ArrayList<>();
         if (ResponseFields.at(rollout, "analysis").isPresent()) {
@@ -66,7 +66,7 @@ public final class RolloutVerdict {
             }
         }
         if (ResponseFields.at(rollout, "stillChanged").isPresent()) {
-            lines.add("Still running the change: " + stillChanged());
+            lines.add(stillChanged());
         }
         if (has("regression")) {
             lines.add("Preceded by: " + cause());
@@ -128,11 +128,15 @@ public final class RolloutVerdict {
 
     private String stillChanged() {
         Value changed = rollout.at("stillChanged");
+        if (!NextCommands.isStopped(rollout)) {
+            return "Failed, and still running the change: " + FindingDescription.hosts(changed);
+        }
         long failed = ResponseFields.number(changed, "failedAgents");
-        return ResponseFields.number(changed, "agents") == 0
-                ? "no host"
-                : FindingDescription.hosts(changed)
-                        + (failed == 0 ? "" : " (%d failed)".formatted(failed));
+        return "Still running the change: "
+                + (ResponseFields.number(changed, "agents") == 0
+                        ? "no host"
+                        : FindingDescription.hosts(changed)
+                                + (failed == 0 ? "" : " (%d failed)".formatted(failed)));
     }
 
     private String cause() {

@@ -106,6 +106,17 @@ class RolloutVerdictTest {
     }
 
     @Test
+    void aCompletedRolloutNamesTheFailedHostsThatKeepTheChange() {
+        String changed =
+                """
+                "stillChanged": {"agents": 1, "hosts": ["web-1"], "failedAgents": 1}
+                """;
+
+        assertThat(text("completed", "", changed))
+                .contains("Failed, and still running the change: web-1\n");
+    }
+
+    @Test
     void aRolloutWithoutChecksHasNoVerdict() {
         assertThat(new RolloutVerdict(Json.read("{\"status\": \"completed\"}")).text()).isEmpty();
     }

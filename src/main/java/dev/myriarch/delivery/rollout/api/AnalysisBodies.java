@@ -120,12 +120,14 @@ final class AnalysisBodies {
                                             : "");
             case PENDING -> "the checks are waiting for results from agents with the change";
             case INCONCLUSIVE ->
-                    unproven.isEmpty() || succeeded == 0
-                            ? "the checks have no evidence that the change works"
-                            : "the checks found no fault, but %s of the change %s unproven"
-                                    .formatted(
-                                            Plural.of(unproven.size(), "part"),
-                                            unproven.size() == 1 ? "is" : "are");
+                    rollout.analysis().filter(Analysis::hasClosedRegression).isPresent()
+                            ? "a regression had not gone away when the checks ended"
+                            : unproven.isEmpty() || succeeded == 0
+                                    ? "the checks have no evidence that the change works"
+                                    : "the checks found no fault, but %s of the change %s unproven"
+                                            .formatted(
+                                                    Plural.of(unproven.size(), "part"),
+                                                    unproven.size() == 1 ? "is" : "are");
             case PASSED ->
                     "the checks passed with the change on %s%s"
                             .formatted(

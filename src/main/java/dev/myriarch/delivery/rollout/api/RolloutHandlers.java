@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.RolloutStore.RefChangePage;
 import dev.myriarch.delivery.rollout.RolloutStore.RolloutPage;
 import dev.myriarch.delivery.rollout.RolloutStore.TargetPage;
 import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.controller.EstimateCache;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.Requested;
@@ -59,9 +60,6 @@ import java.util.stream.Collectors;
 
 /** Rollouts as the API shows them, and what operators do with them. Thread-safe. */
 public final class RolloutHandlers {
-    private static final Set<RolloutStatus> STOPPED =
-            Set.of(RolloutStatus.PAUSED, RolloutStatus.FAILED, RolloutStatus.ABORTED);
-
     private final RolloutStore rollouts;
     private final RolloutViews views;
     private final EstimateCache estimates;
@@ -173,6 +171,11 @@ public final class RolloutHandlers {
         return summaries(rollouts.live(), scope);
     }
 
+    /** Every completed rollout with an open regression, the oldest first. */
+    public List<RolloutSummaryDto> regressed(FleetScope scope) {
+        return summaries(rollouts.regressed(clock.instant()), scope);
+    }
+
     private ApiHandler action(OperatorAction action) {
         return request -> {
             // The body is optional.
@@ -235,11 +238,7 @@ public final class RolloutHandlers {
                                 view,
                                 RolloutWaiting.of(view, now),
                                 rollouts.failures(view.rollout()),
-                                Optional.of(view.rollout())
-                                        .filter(each ->
-                                                STOPPED.contains(each.state().status())
-                                                        && !each.isRestart())
-                                        .map(rollouts::stillChanged),
+                                stillChanged(view.rollout()),
                                 estimates.of(view, now),
                                 commits.cause(
                                         view.rollout(), request.required(Principal.class).fleets()),
@@ -248,6 +247,15 @@ public final class RolloutHandlers {
                                 names.apply(RolloutBodies.references(view.rollout())),
                                 now)
                         .toValue());
+    }
+
+    /** A rollout that has not stopped has this only while a failed agent keeps the change. */
+    private Optional<RolloutStore.ChangedHosts> stillChanged(Rollout rollout) {
+        boolean isStopped = rollout.state().status().isStopped();
+        return rollout.isRestart() || (!isStopped && rollout.counts().of(TargetStatus.FAILED) == 0)
+                ? Optional.empty()
+                : Optional.of(rollouts.stillChanged(rollout))
+                        .filter(hosts -> isStopped || hosts.agents() > 0);
     }
 
     private ApiResponse targets(ApiRequest request) {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The state of a rollout's data flow check after its latest round.
@@ -27,8 +28,13 @@ public record Analysis(
     /** For this long after a rollout has completed, a regression is reported. */
     public static final Duration WATCH = Duration.ofHours(1);
 
+    /** Until this long after the completion, an open regression is measured further. */
+    public static final Duration FOLLOW_UP = Duration.ofDays(1);
+
     /** The volume drop of a rollout that release 6ad05f5a has paused: it names no component. */
     public static final Subject WHOLE_VOLUME = Subject.of(FindingCode.VOLUME_FELL, "");
+
+    private static final String UNRESOLVED = "the regression had not gone away after a day: ";
 
     /** A round that starts this much later than it was due follows an outage of the server. */
     private static final Duration OUTAGE = Duration.ofSeconds(10);
@@ -99,6 +105,38 @@ public record Analysis(
         return findings.stream()
                 .filter(each -> each.severity() == CheckFinding.Severity.REGRESSION)
                 .toList();
+    }
+
+    /** After {@link #WATCH}, a regression continues or ends, and no new one counts. */
+    public Analysis continuing(Analysis earlier) {
+        return with(
+                findings.stream()
+                        .filter(each ->
+                                each.severity() != CheckFinding.Severity.REGRESSION
+                                        || earlier.regressions().stream()
+                                                .anyMatch(known ->
+                                                        known.subject()
+                                                                .isSameSeries(each.subject())))
+                        .toList());
+    }
+
+    /** After {@link #FOLLOW_UP}, the regressions are closed, and the change has not passed. */
+    public Analysis withRegressionsClosed() {
+        List<CheckFinding> closed = regressions();
+        return new Analysis(
+                schedule,
+                progress,
+                release,
+                findings.stream().filter(each -> !closed.contains(each)).toList(),
+                proven,
+                Stream.concat(
+                                closed.stream().map(each -> UNRESOLVED + each.text()),
+                                unproven.stream())
+                        .toList());
+    }
+
+    public boolean hasClosedRegression() {
+        return unproven.stream().anyMatch(each -> each.startsWith(UNRESOLVED));
     }
 
     /** With other findings, and a round due at once; the result of one under way is discarded. */

@@ -24,6 +24,15 @@ public record Subject(
         return new Subject(code, Optional.empty(), Optional.empty(), detail);
     }
 
+    /** A finding about a component's signal can change its code, as when a fall becomes a stop. */
+    boolean isSameSeries(Subject other) {
+        return equals(other)
+                || (component.isPresent()
+                        && signal.isPresent()
+                        && component.equals(other.component)
+                        && signal.equals(other.signal));
+    }
+
     /** Such as {@code volume_fell:receiver:file_log/app:logs}. */
     public String id() {
         return code.text()

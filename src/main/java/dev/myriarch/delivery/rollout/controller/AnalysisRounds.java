@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the rounds of the data flow analysis on the stored state of rollouts. Thread-safe; a rollout
@@ -92,12 +94,20 @@ public final class AnalysisRounds {
         }
     }
 
-    /** The rounds that are due for rollouts that completed within {@link Analysis#WATCH}. */
+    /**
+     * The rounds that are due for rollouts that completed within {@link Analysis#WATCH}, or have an
+     * open regression.
+     */
     public List<Effect.AskCheck> watches() {
         Instant now = clock.instant();
         idle.values().removeIf(each -> each.since().plus(MAX_IDLE).isBefore(now));
         List<Effect.AskCheck> due = new ArrayList<>();
-        for (Rollout rollout : rollouts.watched(now.minus(Analysis.WATCH))) {
+        Map<RolloutId, Rollout> watched = new LinkedHashMap<>();
+        Stream.concat(
+                        rollouts.watched(now.minus(Analysis.WATCH)).stream(),
+                        rollouts.regressed(now).stream())
+                .forEach(each -> watched.put(each.id(), each));
+        for (Rollout rollout : watched.values()) {
             Idle last = idle.get(rollout.id());
             if (last == null
                     || !now.isBefore(

@@ -248,7 +248,24 @@ final class AnalysisSteps {
     }
 
     /** A completed rollout is written only when its regressions change. */
-    private static Decision watched(RolloutDraft draft, Analysis before, Analysis after) {
+    private static Decision watched(RolloutDraft draft, Analysis before, Analysis measured) {
+        Duration age =
+                Duration.between(
+                        draft.context().rollout().state().finishedAt().orElseThrow(),
+                        draft.context().now());
+        Analysis after =
+                age.compareTo(Analysis.WATCH) <= 0 ? measured : measured.continuing(before);
+        if (age.compareTo(Analysis.FOLLOW_UP) >= 0 && !after.regressions().isEmpty()) {
+            draft.setAnalysis(after.withRegressionsClosed());
+            draft.event(
+                    "regression_closed",
+                    "warning",
+                    Optional.empty(),
+                    Optional.empty(),
+                    "no longer watched, and not gone away: "
+                            + FindingTexts.list(after.regressions()));
+            return draft.decision();
+        }
         List<String> known = ids(before.regressions());
         if (known.equals(ids(after.regressions()))) {
             return Decision.nothing(Optional.empty(), "");

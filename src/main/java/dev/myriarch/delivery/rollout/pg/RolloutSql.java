@@ -51,6 +51,12 @@ final class RolloutSql {
                     + COLUMNS
                     + " FROM rollouts r WHERE r.status = 'completed' AND r.finished_at > ? AND r.analysis IS NOT NULL";
 
+    static final String REGRESSED =
+            WATCHED
+                    + """
+                     AND r.analysis @> '{"findings": [{"severity": "regression"}]}' ORDER BY r.finished_at, r.id
+                    """;
+
     private static final String FILTER =
             """
             (cardinality(?::text[]) = 0 OR r.fleet = ANY (?))

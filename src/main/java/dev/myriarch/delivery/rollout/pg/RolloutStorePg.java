@@ -14,6 +14,7 @@ import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Parameters;
 import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,9 @@ import java.util.UUID;
 
 /** Rollouts in PostgreSQL. Thread-safe. */
 public final class RolloutStorePg implements RolloutStore {
+    /** Bounds the search. The leader closes a regression after a day, or when it is up again. */
+    private static final Duration MAX_REGRESSION_AGE = Duration.ofDays(7);
+
     private final Database database;
 
     public RolloutStorePg(Database database) {
@@ -109,6 +113,15 @@ public final class RolloutStorePg implements RolloutStore {
     }
 
     @Override
+    public List<Rollout> regressed(Instant now) {
+        return withWaves(
+                database.list(
+                        RolloutSql.REGRESSED,
+                        parameters -> parameters.instant(now.minus(MAX_REGRESSION_AGE)),
+                        RolloutRows::rollout));
+    }
+
+    @Override
     public ChangedHosts stillChanged(Rollout rollout) {
         List<ChangedHosts> rows =
                 database.list(
@@ -116,6 +129,7 @@ public final class RolloutStorePg implements RolloutStore {
                         parameters ->
                                 parameters
                                         .uuid(rollout.id().uuid())
+                                        .bool(rollout.state().status().isStopped())
                                         .bool(rollout.change().kind() == RolloutKind.CONFIG),
                         row ->
                                 new ChangedHosts(

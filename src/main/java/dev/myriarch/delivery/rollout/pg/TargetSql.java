@@ -101,7 +101,8 @@ final class TargetSql {
             SELECT t.host_name, count(*) OVER ()::integer AS agents,
               count(*) FILTER (WHERE t.status = 'failed') OVER ()::integer AS failed
             FROM rollout_targets t CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a
-            WHERE t.rollout_id = ? AND t.started_at IS NOT NULL AND t.from_ref <> t.to_ref AND CASE WHEN ?
+            WHERE t.rollout_id = ? AND (? OR t.status = 'failed')
+              AND t.started_at IS NOT NULL AND t.from_ref <> t.to_ref AND CASE WHEN ?
               THEN t.to_ref IN (a.desired_config_hash, a.remote_config_hash)
                 AND NOT (a.failed_config_hash IS NOT DISTINCT FROM t.to_ref AND a.healthy IS TRUE)
               ELSE t.status = 'succeeded' OR right(t.to_ref, length(a.version)) = a.version

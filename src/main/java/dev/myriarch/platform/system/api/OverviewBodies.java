@@ -12,6 +12,7 @@ import dev.myriarch.platform.gen.GitOpsSyncStatusDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.OutdatedSummaryDto;
 import dev.myriarch.platform.gen.OverviewStatsDto;
+import dev.myriarch.platform.gen.RolloutSummaryDto;
 import dev.myriarch.platform.gen.SystemInfoDto;
 import dev.myriarch.platform.gen.VersionCountDto;
 import java.time.Instant;
@@ -42,9 +43,8 @@ final class OverviewBodies {
                 all.configSync(),
                 overview.fleets().apply(scope),
                 count(collectors.fleets(), ""),
-                overview.rollouts().apply(scope).stream()
-                        .filter(rollout -> scope.sees(rollout.fleetName()))
-                        .toList(),
+                seen(overview.rollouts().apply(scope), scope),
+                Optional.of(seen(overview.regressions().apply(scope), scope)),
                 gitops(gitops),
                 collectors,
                 overview.troubles().apply(scope),
@@ -53,6 +53,11 @@ final class OverviewBodies {
                 newest.flatMap(overview.release()),
                 managesTokens(caller) ? overview.expiringTokens().get() : List.of(),
                 scope.seesAll() ? Optional.of(overview.failingChannels().get()) : Optional.empty());
+    }
+
+    private static List<RolloutSummaryDto> seen(
+            List<RolloutSummaryDto> rollouts, FleetScope scope) {
+        return rollouts.stream().filter(rollout -> scope.sees(rollout.fleetName())).toList();
     }
 
     private static boolean managesTokens(Principal caller) {

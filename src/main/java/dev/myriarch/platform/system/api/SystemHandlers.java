@@ -134,5 +134,6 @@ public final class SystemHandlers {
             Supplier<List<ChannelInfoDto>> failingChannels,
             Function<FleetScope, List<FleetCountsDto>> fleets,
             Function<FleetScope, List<RolloutSummaryDto>> rollouts,
+            Function<FleetScope, List<RolloutSummaryDto>> regressions,
             Function<FleetScope, GitOpsSyncStatusDto> gitops) {}
 }

@@ -4,18 +4,30 @@ import static dev.myriarch.testing.ApiClient.at;
 import static dev.myriarch.testing.ApiClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.AnalysisJson;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.StoredText;
 import dev.myriarch.lib.http.rest.ApiFilter;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiRequest;
 import dev.myriarch.lib.http.rest.ApiResponse;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.auth.Caller;
+import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
@@ -37,6 +49,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +70,7 @@ final class RolloutServerTest {
     private final FleetInDatabase fleet = new FleetInDatabase(POLICY);
 
     private ApiServer server;
+    private volatile FleetScope scope = FleetScope.EVERYTHING;
 
     @BeforeEach
     void start() throws IOException {
@@ -93,18 +107,17 @@ final class RolloutServerTest {
                                         _ -> List.of()),
                                 () -> KEY)
                         .handlers());
-        server =
-                ApiServer.start(
-                        all, List.<ApiFilter>of(RolloutServerTest::asViewer, new QueryCheck()));
+        server = ApiServer.start(all, List.<ApiFilter>of(this::asViewer, new QueryCheck()));
         fleet.activate("r1", "extensions: {}\n");
         for (int number = 1; number <= 4; number++) {
             fleet.connect(number, Map.of("ring", number == 1 ? "canary" : "later"));
         }
     }
 
-    private static ApiResponse asViewer(ApiRequest request, ApiHandler next) throws IOException {
-        Principal eve = new Principal("user:1", "eve", Rights.everywhere(Role.VIEWER));
+    private ApiResponse asViewer(ApiRequest request, ApiHandler next) throws IOException {
+        Principal eve = new Principal("user:1", "eve", new Rights(Role.VIEWER, scope));
         request.attribute(Caller.class, new Caller(eve, Optional.empty(), () -> true));
+        request.attribute(Principal.class, eve);
         return next.handle(request);
     }
 
@@ -151,6 +164,71 @@ final class RolloutServerTest {
         assertThat(text(rollout, "actions.0.action")).isEqualTo("pause");
         assertThat(at(rollout, "actions.0.allowed")).hasValue(Value.of(true));
         assertThat(text(rollout, "actions.1.reason")).contains("only a paused rollout");
+    }
+
+    @Test
+    void failingSendersAreNamedOnlyToReadersOfTheirFleet() throws Exception {
+        change();
+        CheckFinding senders =
+                new CheckFinding(
+                        Subject.of(FindingCode.SENDERS_FAILING, "1"),
+                        CheckFinding.Severity.PAUSE,
+                        "another fleet drops logs",
+                        new CheckFinding.Extent(0, FleetInDatabase.NOW, 1, List.of()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(
+                                new CheckFinding.OtherFleet(
+                                        "payments", "payments: 401", List.of("payments-1"))));
+        fleet.database()
+                .update(
+                        """
+                        UPDATE rollouts SET analysis = ?, annotations = '{"selfTelemetryInterval": "PT30S"}'
+                        """,
+                        parameters ->
+                                parameters.json(
+                                        StoredText.json(
+                                                AnalysisJson.write(
+                                                        Analysis.begin(
+                                                                FleetInDatabase.NOW,
+                                                                List.of(senders))))));
+
+        assertThat(text(get(path()), "analysis.findings.0.text")).isEqualTo("payments: 401");
+        assertThat(text(get(path()), "analysis.findings.0.hosts.0")).isEqualTo("payments-1");
+
+        scope = new FleetScope(Optional.of(Set.of("f")), Optional.of(Set.of("f")));
+        byte[] signed = server.get(path() + "/evidence").body().getBytes(StandardCharsets.UTF_8);
+        for (Value body :
+                List.of(
+                        get(path()),
+                        Envelope.open(signed, Envelope.ROLLOUT, List.of(KEY.checking())))) {
+            assertThat(body.toString())
+                    .contains("another fleet drops logs")
+                    .doesNotContain("payments");
+        }
+    }
+
+    @Test
+    void aRolloutThatGoesOnNamesOnlyFailedHostsThatKeepTheChange() throws Exception {
+        fleet.clock().advance(Duration.ofHours(14).plusMinutes(1));
+        change();
+        fleet.applied(1);
+        fleet.run();
+        assertThat(at(get(path()), "stillChanged")).isEmpty();
+
+        fleet.refused(1, "no such exporter");
+        fleet.run();
+        fleet.database().update("UPDATE agents SET healthy = false", Jdbc.Binder.NONE);
+        fleet.replica()
+                .act(
+                        fleet.rollout().id(),
+                        new EngineEvent.Requested(
+                                OperatorAction.RESUME, new Person("user:1", Optional.empty()), ""),
+                        ActionPrecondition.NONE);
+
+        Value rollout = get(path());
+        assertThat(text(rollout, "status")).isEqualTo("running");
+        assertThat(at(rollout, "stillChanged.hosts")).hasValue(Value.ofTexts(List.of("host-1")));
     }
 
     @Test

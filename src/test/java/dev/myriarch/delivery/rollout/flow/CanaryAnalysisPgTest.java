@@ -401,6 +401,39 @@ final class CanaryAnalysisPgTest {
     }
 
     @Test
+    void aRegressionThatOutlastsTheHourEndsWithItsCause() {
+        try (ReportingFleet fleet = new ReportingFleet(1, WAVES, ON, HEALTHY)) {
+            fleet.rollOut("next", HEALTHY);
+            fleet.rates = _ -> UNAUTHORIZED;
+            fleet.runFor(Duration.ofSeconds(90));
+            fleet.step(Analysis.WATCH);
+            assertThat(fleet.database.rollouts().regressed(fleet.database.clock().instant()))
+                    .containsExactly(fleet.rollout());
+
+            fleet.rates = _ -> HEALTHY;
+            fleet.runFor(MINUTES);
+
+            assertThat(open(fleet)).isEmpty();
+        }
+    }
+
+    @Test
+    void aRegressionThatOutlastsADayIsClosedAsUnproven() {
+        try (ReportingFleet fleet = new ReportingFleet(1, WAVES, ON, HEALTHY)) {
+            fleet.rollOut("next", HEALTHY);
+            fleet.rates = _ -> UNAUTHORIZED;
+            fleet.runFor(Duration.ofSeconds(90));
+            assertThat(open(fleet)).hasSize(1);
+
+            fleet.step(Duration.ofDays(1));
+
+            assertThat(open(fleet)).isEmpty();
+            assertThat(fleet.rollout().analysis().orElseThrow().result())
+                    .isEqualTo(CheckResult.INCONCLUSIVE);
+        }
+    }
+
+    @Test
     void aRegressionIsReportedOnceAndOnlyWithinAnHour() {
         try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
             fleet.rollOut("next", HEALTHY);

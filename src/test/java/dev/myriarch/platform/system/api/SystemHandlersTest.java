@@ -153,6 +153,7 @@ final class SystemHandlersTest {
                                 List::of,
                                 _ -> List.of(),
                                 _ -> List.of(),
+                                _ -> List.of(),
                                 _ ->
                                         new GitOpsSyncStatusDto(
                                                 "never",
