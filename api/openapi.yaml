@@ -3820,11 +3820,12 @@ components:
     FlowError:
       type: object
       description: The last warning or error that a component logged
-      required: [time, agentId, message]
+      required: [time, agentId, message, cause]
       properties:
         time: {type: string, format: date-time}
         agentId: {type: string, format: uuid}
         message: {type: string}
+        cause: {type: string, description: "The message reduced to its cause, such as `401 Unauthorized`"}
     FlowComponent:
       type: object
       required: [kind, id, signals]

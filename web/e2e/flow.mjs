@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
 
-const FAILING = /^exporter otlp_http\/siem, .*100% of logs dropped, HTTP 401/;
+const FAILING = /^exporter otlp_http\/siem, .*100% of logs dropped, 401 Unauthorized/;
 
 /** @param {number} count @param {(index: number) => object} make */
 const times = (count, make) => Array.from({ length: count }, (_, index) => make(index));
@@ -107,7 +107,7 @@ async function fleetAndRollout() {
   await page.setViewportSize(PHONE);
   await page
     .getByRole('list', { name: 'exporters of logs/passwords' })
-    .getByText('HTTP 401', { exact: true })
+    .getByText('401 Unauthorized', { exact: true })
     .waitFor();
   await examine(page, 'flow-fleet-phone');
   await page.setViewportSize(DESKTOP);

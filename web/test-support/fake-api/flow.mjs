@@ -115,7 +115,12 @@ export function flowOf([first, second = '', third], monitored) {
     };
   }
   if (third !== 'flow') return undefined;
-  const lastError = { time: ago(5_000), agentId: second, message: REJECTED };
+  const lastError = {
+    time: ago(5_000),
+    agentId: second,
+    message: REJECTED,
+    cause: '401 Unauthorized',
+  };
   const components = [
     reported('receiver', 'otlp', 'logs', { accepted: 1200 }),
     { ...reported('exporter', 'otlp_http/out', 'logs', { failed: 1200 }), lastError },

@@ -69,7 +69,11 @@ export function NodeButton({
         ) : (
           <>
             <small>{trouble?.text ?? changed ?? node.note ?? node.kind}</small>
-            {trouble?.cause && <small className={styles.cause}>{trouble.cause}</small>}
+            {trouble?.cause && (
+              <small className={styles.cause}>
+                <bdi>{trouble.cause}</bdi>
+              </small>
+            )}
           </>
         )}
       </span>

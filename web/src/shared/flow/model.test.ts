@@ -4,7 +4,7 @@ import type { FlowComponent, Pipeline } from '../api/types';
 import { atStepEnds, axisTop, pathsOf, periodOf } from './chart';
 import { type Box, layoutOf, MIN_WIDTH, neighbour } from './layout';
 import { lanesOf } from './model';
-import { amountText, shortError } from './text';
+import { amountText } from './text';
 import { troubleOf } from './trouble';
 
 function lanes(pipelines: Pipeline[], components: FlowComponent[] = []) {
@@ -80,7 +80,8 @@ it('marks a stalled queue and a recent error, but not an old error', () => {
   const lastError = {
     time: '2026-01-01T00:00:00Z',
     agentId: '',
-    message: 'dial: connection refused',
+    message: 'Exporting failed. Dropping data.: connection refused',
+    cause: 'connection refused',
   };
   const component = { ...reported('exporter', 'out', 'logs', { queueSize: 9 }), lastError };
   const flow = { components: [component], dropping: [], errorsSince: 0 };
@@ -169,10 +170,8 @@ it('starts a chart shortly before the first report, and draws an average at the 
   expect(drawn.map(({ time }) => time)).toEqual([at(59), at(59.5)]);
 });
 
-it('shortens rates and errors', () => {
+it('shortens rates', () => {
   expect([0, 0.01, 0.44, 9.97, 999.6, 12_345, 2.5e6].map(amountText).join(' ')).toBe(
     '0 <0.1 0.4 10 1k 12k 2.5M',
   );
-  expect(shortError('failed: responded with HTTP Status Code 401, Message=')).toBe('HTTP 401');
-  expect(shortError('read failed: EOF')).toBe('read failed: EOF');
 });

@@ -12,7 +12,7 @@ import {
 } from './PagePipelines';
 import { Throughput } from './Throughput';
 
-const FAILING = 'exporter otlp_http/out, 0/s out, 100% of logs dropped, HTTP 401';
+const FAILING = 'exporter otlp_http/out, 0/s out, 100% of logs dropped, 401 Unauthorized';
 const button = (name: string | RegExp) => screen.findByRole('button', { name });
 
 it('puts rates on edges and the error on its exporter, and opens details by keyboard', async () => {
@@ -73,7 +73,7 @@ it('is a list on a phone', async () => {
   showPhone();
   renderPage(<AgentPipelines id="a" />, '/');
   await screen.findByText('1.2k/s lost');
-  within(screen.getByRole('list', { name: 'exporters of logs' })).getByText('HTTP 401');
+  within(screen.getByRole('list', { name: 'exporters of logs' })).getByText('401 Unauthorized');
 });
 
 it('marks what a rollout adds, removes and changes', async () => {

@@ -27,11 +27,3 @@ const ITEMS = new Map([
 export function itemsOf(signal: string): string {
   return ITEMS.get(signal) ?? 'items';
 }
-
-/** The cause in a collector's error: an HTTP status, or else the last of its wrapped messages. */
-export function shortError(message: string): string {
-  const status = /HTTP Status Code (\d{3})/.exec(message)?.[1];
-  if (status) return `HTTP ${status}`;
-  const last = message.split(': ').at(-1) ?? '';
-  return last.length < 12 ? message : last.replace(/"+$/, '');
-}

@@ -1,6 +1,5 @@
 import type { FlowComponent, FlowDropping } from '../api/types';
 import { listText, percentText } from '../lib/numbers';
-import { shortError } from './text';
 
 /** What collectors report now, for one agent or summed over a fleet. */
 export type Flow = {
@@ -33,7 +32,7 @@ const REASONS: Record<FlowDropping['reason'], string> = {
 export function troubleOf(component: FlowComponent, flow: Flow): Trouble | undefined {
   const { lastError, signals } = component;
   const recent = lastError && Date.parse(lastError.time) >= flow.errorsSince;
-  const cause = recent ? shortError(lastError.message) : undefined;
+  const cause = recent ? lastError.cause : undefined;
   const exporter = component.kind === 'exporter';
   const losing = signals.filter((each) => each.refused + each.failed > 0);
   if (losing.length > 0) {

@@ -126,6 +126,8 @@ class DataFlowScenarioTest {
                 assertThat(text(flow, "dropping.message"))
                         .isEqualTo("otlp_http/gateway: exports of logs are failing");
                 assertThat(text(flow, "components.0.lastError.message")).contains("401");
+                assertThat(text(flow, "components.0.lastError.cause"))
+                        .startsWith("401 Unauthorized");
                 await(
                         api,
                         agent + "/logs",

@@ -8,6 +8,7 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.CurrentFlow;
 import dev.myriarch.fleet.dataflow.Dropping;
+import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.fleet.dataflow.FleetFlow;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
@@ -108,7 +109,8 @@ public final class FlowBodies {
                                                 new FlowErrorDto(
                                                         error.at(),
                                                         error.agent().uuid(),
-                                                        error.message()))))
+                                                        error.message(),
+                                                        ErrorCause.of(error.message())))))
                 .toList();
     }
 

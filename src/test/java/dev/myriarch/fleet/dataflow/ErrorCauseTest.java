@@ -1,11 +1,11 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.fleet.dataflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class ExportErrorsTest {
+final class ErrorCauseTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -19,6 +19,6 @@ final class ExportErrorsTest {
                     Exporting failed. Dropping data. | Exporting failed. Dropping data
                     """)
     void shortensTheCollectorsErrorToItsCause(String message, String cause) {
-        assertThat(ExportErrors.cause(message)).isEqualTo(cause);
+        assertThat(ErrorCause.of(message)).isEqualTo(cause);
     }
 }

@@ -1,0 +1,53 @@
+package dev.myriarch.fleet.dataflow;
+
+import dev.myriarch.lib.base.Ellipsis;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reduces a collector's log message about a failed export to its cause. */
+public final class ErrorCause {
+    private static final int MAX_LENGTH = 200;
+
+    private static final Pattern HTTP_STATUS =
+            Pattern.compile("HTTP Status Code (\\d{3})(?:, Message=(.*?), Details=)?");
+
+    /** What the exporter helper and the gRPC client put in front of every cause. */
+    private static final Pattern WRAPPER =
+            Pattern.compile(
+                    "^(?:Exporting failed\\. [^.]*\\.[: ]*+|not retryable error: |Permanent error: "
+                            + "|no more retries left: |failed to make an HTTP request: |rpc error: code = )++");
+
+    /** The statuses with which backends reject OTLP requests. */
+    private static final Map<String, String> PHRASES =
+            Map.of(
+                    "400", "Bad Request",
+                    "401", "Unauthorized",
+                    "403", "Forbidden",
+                    "404", "Not Found",
+                    "413", "Content Too Large",
+                    "429", "Too Many Requests",
+                    "500", "Internal Server Error",
+                    "502", "Bad Gateway",
+                    "503", "Service Unavailable",
+                    "504", "Gateway Timeout");
+
+    private ErrorCause() {}
+
+    public static String of(String message) {
+        Matcher http = HTTP_STATUS.matcher(message);
+        String cause =
+                http.find()
+                        ? status(http)
+                        : WRAPPER.matcher(message).replaceFirst("").replace(" desc = ", ": ");
+        return Ellipsis.inMiddle(
+                (cause.isBlank() ? message : cause).strip().replaceFirst("\\.$", ""), MAX_LENGTH);
+    }
+
+    private static String status(Matcher http) {
+        String code = http.group(1);
+        String status = PHRASES.containsKey(code) ? code + " " + PHRASES.get(code) : "HTTP " + code;
+        String detail = http.group(2);
+        return detail == null || detail.isBlank() ? status : status + " (" + detail + ")";
+    }
+}
