@@ -235,15 +235,18 @@ final class Host {
                 });
     }
 
-    private void differ() {
+    void differ() {
         differsSince = world.now();
-        // A comparison is about one offer, and says nothing of the next.
         world.change(
                 id,
-                row ->
-                        row.desired().equals(Optional.of(config))
-                                ? row.with(row.agent().differs())
-                                : row);
+                row -> {
+                    if (row.desired().equals(Optional.of(config))) {
+                        return row.with(row.agent().differs());
+                    }
+                    // A comparison is about one offer, and says nothing of the next.
+                    world.note(Situation.DIFFERENCE_IN_THE_PREVIOUS_CONFIGURATION);
+                    return row;
+                });
     }
 
     private void start() {
@@ -328,6 +331,10 @@ final class Host {
                     // Who says it again has not refused the attempt that was asked for meanwhile.
                     if (!next.view().wanted().failed().equals(row.view().wanted().failed())) {
                         next.view().wanted().failed().ifPresent(refused::add);
+                    } else if (status == RemoteConfigStatus.FAILED
+                            && next.view().wanted().failed().isPresent()
+                            && !refused.contains(config)) {
+                        world.note(Situation.REFUSAL_REPEATED_BEFORE_THE_NEXT_OFFER);
                     }
                     return next;
                 });

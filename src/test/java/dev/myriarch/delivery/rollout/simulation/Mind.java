@@ -29,6 +29,9 @@ interface Mind {
         workQueue.hear(news);
     }
 
+    /** Lets something happen between a decision and its write. */
+    default void beforeWrite(World world, Decision decision) {}
+
     default Decision plan(FleetView view, Instant now) {
         return view.goal().isPresent()
                 ? RolloutPlanner.plan(view, now)

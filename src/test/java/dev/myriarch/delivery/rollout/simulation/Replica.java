@@ -185,6 +185,9 @@ final class Replica {
         if (world.seed() % 2 == 0 || !world.mind().divides() || !agenda(id).divides(whole)) {
             return Optional.empty();
         }
+        if (world.replicas().stream().filter(each -> each.busy.contains(id)).count() > 1) {
+            world.note(Situation.TWO_LEADERS_IN_A_DIVIDED_ROLLOUT);
+        }
         List<AgentId> news = world.store().news(heard.getOrDefault(id, 0));
         heard.merge(id, news.size(), Integer::sum);
         world.mind().hear(agenda(id), news);

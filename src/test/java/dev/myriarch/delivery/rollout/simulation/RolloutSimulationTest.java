@@ -2,6 +2,10 @@ package dev.myriarch.delivery.rollout.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.RemoteConfigStatus;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,40 +21,37 @@ class RolloutSimulationTest {
         assertThat(Simulate.failures(1, RUNS, Mind.REAL)).isEmpty();
     }
 
-    /** An agent repeats its refusal between the request for another rollback and the offer. */
-    @Test
-    void aRefusalThatIsRepeatedIsNoNewOne() {
-        assertThat(Simulation.run(5464, 29, Mind.REAL, false).broken()).isEmpty();
+    /** Searches for its run, because every new kind of event changes what a fixed seed does. */
+    @ParameterizedTest
+    @EnumSource
+    void everyRuleHoldsInARunWithTheSituation(Situation situation) {
+        Optional<Simulation.Result> run =
+                LongStream.rangeClosed(1, RUNS)
+                        .mapToObj(
+                                seed -> Simulation.run(seed, Simulation.TROUBLES, situation, false))
+                        .filter(result -> result.situations().contains(situation))
+                        .findFirst();
+
+        assertThat(run).as("a run in which it occurs").isPresent();
+        assertThat(run.orElseThrow().broken()).isEmpty();
     }
 
+    /** With a new time, the engine would take it for the answer to a retry. */
     @Test
-    void aDifferenceOfTheConfigurationBeforeIsNotHeldAgainstTheNext() {
-        assertThat(Simulation.run(3198, 26, Mind.REAL, false).broken()).isEmpty();
-    }
+    void aRepeatedRefusalKeepsTheTimeOfTheFirst() {
+        Instant first = Instant.parse("2026-03-28T21:00:00Z");
+        ConfigHash config = new ConfigHash("beef");
+        AgentRow row = new AgentRow(Host.hello(1, first), 0).offered(config);
 
-    @Test
-    void aRefusalBeforeTheTurnOfAnAgentIsStillItsOwn() {
-        assertThat(Simulation.run(16608, 40, Mind.REAL, false).broken()).isEmpty();
-        assertThat(Simulation.run(50527, 39, Mind.REAL, false).broken()).isEmpty();
-        assertThat(Simulation.run(60746, 36, Mind.REAL, false).broken()).isEmpty();
-        assertThat(Simulation.run(87045, 38, Mind.REAL, false).broken()).isEmpty();
-    }
+        AgentRow repeated =
+                row.told(config, RemoteConfigStatus.FAILED, row.offer(), first)
+                        .told(
+                                config,
+                                RemoteConfigStatus.FAILED,
+                                row.offer(),
+                                first.plusSeconds(30));
 
-    @Test
-    void aRefusalThatIsRepeatedDoesNotUseUpARetry() {
-        assertThat(Simulation.run(87419, 26, Mind.REAL, false).broken()).isEmpty();
-        assertThat(Simulation.run(88052, 31, Mind.REAL, false).broken()).isEmpty();
-    }
-
-    @Test
-    void anAgentMayBeDeletedWhileItsSuccessIsWritten() {
-        assertThat(Simulation.run(72935, 40, Mind.REAL, false).broken()).isEmpty();
-        assertThat(Simulation.run(77882, 29, Mind.REAL, false).broken()).isEmpty();
-    }
-
-    @Test
-    void twoLeadersDoNotKeepEachOtherAwake() {
-        assertThat(Simulation.run(7475, 39, Mind.REAL, false).broken()).isEmpty();
+        assertThat(repeated.view().running().config().orElseThrow().at()).isEqualTo(first);
     }
 
     @ParameterizedTest

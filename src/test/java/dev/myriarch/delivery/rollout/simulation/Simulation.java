@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** One run: troubles, then peace, in which every rollout has to come to an end. */
 final class Simulation {
@@ -35,7 +36,8 @@ final class Simulation {
     /**
      * @param story what happened, where it was asked for
      */
-    record Result(int steps, Optional<String> broken, List<String> story) {}
+    record Result(
+            int steps, Optional<String> broken, List<String> story, Set<Situation> situations) {}
 
     static Result run(long seed, int troubles, Mind mind, boolean isTold) {
         World world = new World(seed, mind, isTold);
@@ -51,7 +53,7 @@ final class Simulation {
                 e.printStackTrace();
             }
         }
-        return new Result(world.schedule().done(), broken, world.story());
+        return new Result(world.schedule().done(), broken, world.story(), world.situations());
     }
 
     /** The fewest disturbances with which the run still fails. */

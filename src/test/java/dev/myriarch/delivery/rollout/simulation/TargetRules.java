@@ -228,6 +228,9 @@ final class TargetRules {
                 target.state().startedAt().isEmpty()
                         && target.state().reason().equals(TargetReason.CONFIG_FAILED.text())
                         && host.refused().contains(new ConfigHash(target.refs().to()));
+        if (hasRefused) {
+            world.note(Situation.REFUSAL_BEFORE_THE_TARGET_STARTS);
+        }
         unless(
                 hasRefused
                         || host.hasTroubleSince(since)
@@ -244,7 +247,11 @@ final class TargetRules {
 
     /** Between the reading and the writing of the decision, which could not know of it. */
     private boolean isJustDeleted(RolloutTarget target) {
-        return world.wasRemovedAfter(target.agent(), at.minus(BLINK));
+        boolean isDeleted = world.wasRemovedAfter(target.agent(), at.minus(BLINK));
+        if (isDeleted) {
+            world.note(Situation.AGENT_DELETED_DURING_A_DECISION);
+        }
+        return isDeleted;
     }
 
     private void checkSkipped(RolloutTarget target) {

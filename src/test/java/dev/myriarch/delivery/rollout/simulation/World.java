@@ -13,10 +13,12 @@ import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -56,6 +58,7 @@ final class World {
     private final Map<AgentId, Instant> removals = new LinkedHashMap<>();
     private final List<Replica> replicas = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
+    private final Set<Situation> situations = EnumSet.noneOf(Situation.class);
     private final boolean isTold;
     private Instant nextPass = Instant.MAX;
     private Instant readOnlySince = Instant.MAX;
@@ -135,6 +138,14 @@ final class World {
 
     List<String> story() {
         return story;
+    }
+
+    void note(Situation situation) {
+        situations.add(situation);
+    }
+
+    Set<Situation> situations() {
+        return situations;
     }
 
     Surroundings surroundings() {
@@ -296,6 +307,7 @@ final class World {
         if (decision.changes().isEmpty()) {
             return true;
         }
+        mind.beforeWrite(this, decision);
         Optional<Written> written = store.prepare(decision, at);
         if (written.isEmpty()) {
             tell(() -> "somebody else was faster than " + Story.of(decision, event));
