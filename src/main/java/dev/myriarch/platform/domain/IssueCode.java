@@ -108,6 +108,7 @@ public enum IssueCode {
             "A file is not read, although its name suggests an object or an inventory.",
             "inventory/hosts.csv, or fleets/edge.yaml.txt",
             "Convert CSV and Ansible inventories with myrctl import inventory, and rename objects to end in .yaml."
+                    + " An inventory may stay beside the YAML file of the same name."
                     + " Move other files out of the directory, or into a subdirectory whose name starts with a dot."),
     FILE_TOO_LARGE(
             Weight.ERROR,
