@@ -13,7 +13,10 @@ import java.util.Map;
 
 /** {@code myriarchd dev} as a process of its own, on a free port. */
 public final class DevServer implements AutoCloseable {
-    private static final Duration START = Duration.ofSeconds(60);
+    /**
+     * A cold JVM, initdb and every migration, while other tests share the processors and the disk.
+     */
+    private static final Duration START = Duration.ofMinutes(3);
 
     private final ProcessUnderTest process;
     private final URI url;
@@ -35,7 +38,7 @@ public final class DevServer implements AutoCloseable {
     /**
      * Starts the server and waits until it is ready.
      *
-     * @param port 0 for any
+     * @param port 0 for any; one of {@link ListenPorts} for a server that starts again on its port
      */
     public static DevServer start(Path gitops, Path state, int port) {
         return start(gitops, state, port, Map.of());

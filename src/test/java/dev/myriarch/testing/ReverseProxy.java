@@ -2,8 +2,6 @@ package dev.myriarch.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -56,7 +54,7 @@ public final class ReverseProxy implements AutoCloseable {
             Kind kind, Path program, Path folder, int port, TestAuthority authority) {
         authority.writeServerFiles(folder);
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-            int own = freePort();
+            int own = ListenPorts.next();
             List<String> command = command(kind, program, folder, own, port);
             ProcessUnderTest process = ProcessUnderTest.start(command, folder, Map.of());
             URI url = URI.create("https://127.0.0.1:" + own);
@@ -182,14 +180,6 @@ public final class ReverseProxy implements AutoCloseable {
     private static Path write(Path file, String text) {
         try {
             return Files.writeString(file, text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,8 +2,6 @@ package dev.myriarch.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,15 +28,7 @@ public final class SshServer implements AutoCloseable {
 
     /** As {@link #start(Path, String, int, String, Class)} on a free port of 127.0.0.1. */
     public static SshServer start(Path folder, String keyType, Class<?> test) {
-        return start(folder, "127.0.0.1", freePort(), keyType, test);
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return start(folder, "127.0.0.1", ListenPorts.next(), keyType, test);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.myriarch.sim.Population;
 import dev.myriarch.sim.Profiles;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.Skip;
@@ -15,7 +16,6 @@ import dev.myriarch.testing.Supervisor;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -48,7 +48,7 @@ final class TelemetryScenarioTest {
                 peers.isPresent(),
                 getClass(),
                 "no real collector; build one with scripts/tools/peers and name it in MYRIARCH_TEST_PEERS");
-        int port = freePort();
+        int port = ListenPorts.next();
         List<String> command =
                 List.of(
                         peers.orElseThrow().resolve(Supervisor.COLLECTOR).toString(),
@@ -179,12 +179,6 @@ final class TelemetryScenarioTest {
                     logs: {receivers: [otlp], exporters: [debug]}
                 """
                         .formatted(port));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static boolean listens(int port) {

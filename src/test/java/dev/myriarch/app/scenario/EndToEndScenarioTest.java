@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
@@ -57,7 +58,7 @@ class EndToEndScenarioTest {
     @Test
     void aRealCollectorGetsAndKeepsItsConfiguration() throws IOException {
         QuickstartCopy files = repository.orElseThrow();
-        DevServer running = startServer(0);
+        DevServer running = startServer(ListenPorts.next());
         Supervisor agent =
                 Supervisor.start(
                         Supervisor.Setup.of(

@@ -7,13 +7,13 @@ import dev.myriarch.app.scenario.ClusterUnderTest.Replica;
 import dev.myriarch.lib.db.DatabaseUrl;
 import dev.myriarch.lib.db.PoolerCheck;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.PostgresUnderTest;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,9 +98,7 @@ class PoolerScenarioTest {
     }
 
     private ProcessUnderTest pooler(String mode) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        port = ListenPorts.next();
         DatabaseUrl url = database.url();
         // Where root runs the tests, the pooler is nobody.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.NodePackages;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,7 @@ class ReverseProxyScenarioTest {
     @TempDir static Path folder;
 
     private final List<AutoCloseable> open = new ArrayList<>();
+    private final int serverPort = ListenPorts.next();
     private TestAuthority authority;
     private QuickstartCopy repository;
     private DevServer server;
@@ -73,11 +76,19 @@ class ReverseProxyScenarioTest {
     void startServer() throws IOException {
         authority = new TestAuthority(folder);
         repository = QuickstartCopy.in(folder.resolve("repository"));
-        server = start(0);
+        server = start();
     }
 
-    private DevServer start(int port) {
-        return DevServer.start(repository.folder(), folder.resolve("state"), port, SETTINGS);
+    /** A test that fails during its restart of the server leaves none for the next. */
+    @BeforeEach
+    void replaceStoppedServer() {
+        if (!server.process().process().isAlive()) {
+            server = start();
+        }
+    }
+
+    private DevServer start() {
+        return DevServer.start(repository.folder(), folder.resolve("state"), serverPort, SETTINGS);
     }
 
     @AfterAll
@@ -371,14 +382,13 @@ class ReverseProxyScenarioTest {
         Iterator<String> lines = stream.body().iterator();
         assertThat(lines.next()).isEqualTo(": connected");
 
-        int port = server.port();
         assertThat(server.stop()).isZero();
         assertThat(agent.closed().get(SOON.toSeconds(), TimeUnit.SECONDS)).isEqualTo(1001);
         // The stream ends as it should: a cut one would be an exception here.
         lines.forEachRemaining(_ -> {});
         assertThat(status(client, proxy)).isIn(502, 503);
 
-        server = start(port);
+        server = start();
         Await.until("the server is found again", SOON, () -> status(client, proxy) == 200);
         TestAgent back = agent(proxy, "back-" + kind.program());
         Await.until("a configuration", SOON, () -> back.hasConfigWith("receivers"));

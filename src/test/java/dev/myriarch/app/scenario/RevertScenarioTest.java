@@ -83,14 +83,18 @@ class RevertScenarioTest {
                 ClusterUnderTest cluster = new ClusterUnderTest(folder, database.url(), "10s")) {
             Map<String, String> settings =
                     Map.of(
-                            "MYRIARCH_GITOPS_REPO_URL", git.url("fleet/.git"),
-                            "MYRIARCH_GITOPS_AUTH_USERNAME", "myriarch",
+                            "MYRIARCH_GITOPS_REPO_URL",
+                            git.url("fleet/.git"),
+                            "MYRIARCH_GITOPS_AUTH_USERNAME",
+                            "myriarch",
                             "MYRIARCH_GITOPS_AUTH_TOKEN_FILE",
-                                    Files.writeString(folder.resolve("git-token"), git.token())
-                                            .toString(),
+                            Files.writeString(folder.resolve("git-token"), git.token()).toString(),
                             "MYRIARCH_GITOPS_AUTH_CA_FILE",
-                                    ca.writeCertificate(folder, "ca").toString(),
-                            "MYRIARCH_OUTBOUND_ALLOWED_CIDRS", "127.0.0.0/8,::1/128");
+                            ca.writeCertificate(folder, "ca").toString(),
+                            "MYRIARCH_OPAMP_OFFLINE_AFTER",
+                            "10m",
+                            "MYRIARCH_OUTBOUND_ALLOWED_CIDRS",
+                            "127.0.0.0/8,::1/128");
             ClusterUnderTest.Replica first = cluster.start("first", withClone(settings, "first"));
             cluster.awaitLeader(first);
             ClusterUnderTest.Replica second =
@@ -111,6 +115,8 @@ class RevertScenarioTest {
             rollouts.await("edge", "completed");
 
             git.refuse(503);
+            // Suspended hosts keep the canary in progress, however long myrctl takes to exit.
+            signalHosts("STOP");
             String output =
                     myrctl(
                             second,
@@ -142,6 +148,7 @@ class RevertScenarioTest {
             assertThat(rollouts.targets(started).values())
                     .as("the leader ends during the canary")
                     .contains("pending");
+            signalHosts("CONT");
             cluster.awaitLeader(second);
             startHost(second, token, "edge-new");
 
@@ -178,6 +185,10 @@ class RevertScenarioTest {
         return all;
     }
 
+    private void signalHosts(String signal) {
+        hosts.forEach(host -> host.process().signal(signal));
+    }
+
     private void startHost(ClusterUnderTest.Replica replica, String token, String name)
             throws IOException {
         hosts.add(
@@ -187,7 +198,7 @@ class RevertScenarioTest {
                                         replica.url(),
                                         token,
                                         Files.createDirectories(folder.resolve(name)))
-                                .withApplyTimeout(Duration.ofSeconds(5))
+                                .withApplyTimeout(Duration.ofSeconds(10))
                                 .withHostName(name)));
     }
 

@@ -11,12 +11,11 @@ import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.lib.http.net.Cidr;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -45,10 +44,10 @@ final class LostLogsScenarioTest {
             "{\"resourceLogs\":[{\"scopeLogs\":[{\"logRecords\":[{\"body\":{\"stringValue\":\"x\"}}]}]}]}";
 
     @TempDir private Path folder;
-    private final int first = freePort();
-    private final int second = freePort();
-    private final int metrics = freePort();
-    private final int port = freePort();
+    private final int first = ListenPorts.next();
+    private final int second = ListenPorts.next();
+    private final int metrics = ListenPorts.next();
+    private final int port = ListenPorts.next();
     private final HttpClient client = HttpClient.newHttpClient();
 
     /** As many lines all the time, whatever else the machine does. */
@@ -220,13 +219,5 @@ final class LostLogsScenarioTest {
                         "--web.listen-address=127.0.0.1:" + port),
                 folder,
                 Map.of());
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new AssertionError("no port is free", e);
-        }
     }
 }

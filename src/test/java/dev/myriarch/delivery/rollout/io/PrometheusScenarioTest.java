@@ -8,11 +8,10 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.PrometheusServer;
 import dev.myriarch.lib.http.net.Cidr;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +32,7 @@ final class PrometheusScenarioTest {
     @Test
     void itUnderstandsTheQuestions() throws IOException {
         Path program = Skip.unlessInstalled("prometheus", getClass());
-        int port = freePort();
+        int port = ListenPorts.next();
         Path config =
                 Files.writeString(
                         folder.resolve("prometheus.yml"),
@@ -110,12 +109,6 @@ final class PrometheusScenarioTest {
 
         CheckReply ask(String query, Instant at) {
             return prometheus.ask(server, Optional.empty(), query, at);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }
