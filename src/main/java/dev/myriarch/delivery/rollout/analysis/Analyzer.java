@@ -2,7 +2,6 @@ package dev.myriarch.delivery.rollout.analysis;
 
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the rounds of one rollout's analysis. It remembers only what saves work, so a new leader
@@ -13,8 +12,7 @@ public final class Analyzer {
     private static final int SMALL = 200;
 
     private final AnalysisSource source;
-    private final boolean keepsConfiguration;
-    private @Nullable DistinctChanges changes;
+    private final DistinctChanges changes;
     private Optional<Round.Settled> settled = Optional.empty();
 
     /**
@@ -22,22 +20,12 @@ public final class Analyzer {
      */
     public Analyzer(AnalysisSource source, boolean keepsConfiguration) {
         this.source = source;
-        this.keepsConfiguration = keepsConfiguration;
+        changes = new DistinctChanges(source::config, keepsConfiguration);
     }
 
     public RoundResult run(RoundInput input) {
         List<AnalyzedTarget> targets = source.targets();
-        if (changes == null) {
-            changes =
-                    new DistinctChanges(
-                            source::config,
-                            keepsConfiguration,
-                            targets.stream()
-                                    .limit(DistinctChanges.SAMPLE)
-                                    .map(AnalyzedTarget::configs)
-                                    .toList());
-        }
-
+        changes.sort(targets.stream().map(AnalyzedTarget::configs).toList());
         boolean isMidWave =
                 input.wave() <= input.previous().release().throughWave()
                         && targets.stream()

@@ -22,7 +22,7 @@ public record CanaryChoice(Map<AgentId, Integer> ranks, boolean losesTelemetry) 
     /**
      * Agents that are inspected; the planner must not parse the configurations of a whole fleet.
      */
-    public static final int MAX_AGENTS = DistinctChanges.SAMPLE;
+    public static final int MAX_AGENTS = 200;
 
     private static final int BEST = 0;
     private static final int ORDINARY = 1;
@@ -48,8 +48,8 @@ public record CanaryChoice(Map<AgentId, Integer> ranks, boolean losesTelemetry) 
         if (flows.isEmpty()) {
             return NONE;
         }
-        DistinctChanges changes =
-                new DistinctChanges(rendered, keepsConfiguration, List.copyOf(agents.values()));
+        DistinctChanges changes = new DistinctChanges(rendered, keepsConfiguration);
+        changes.sort(List.copyOf(agents.values()));
         Map<AgentId, Integer> ranks = new HashMap<>();
         Map<String, Map.Entry<AgentId, Long>> best = new HashMap<>();
         boolean losesTelemetry = false;

@@ -2,40 +2,40 @@ package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
+import java.nio.IntBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Sorts the agents of a rollout by the change that they get. Two changes are distinct if they touch
  * other settings, or set one to other values. A setting with its own value on each host does not
- * count. Parses each pair of configurations once. Not thread-safe.
+ * count. The keys depend on all agents and not on their order, so every leader has the same ones.
+ * Parses each pair of configurations once. Not thread-safe.
  */
 final class DistinctChanges {
-    /** Agents from which it learns which settings have a value for each host. */
-    static final int SAMPLE = 200;
-
     /** More values of one setting are those of hosts, not of kinds of host. */
     private static final int MAX_VALUES = 8;
 
-    /** Further changes count as one. */
+    /** Further changes, those of the fewest agents, count as one. */
     private static final int MAX_CHANGES = 20;
 
-    private static final int KEY_DIGITS = 12;
+    private static final int KEY_BYTES = 6;
 
     private final Function<String, Optional<byte[]>> rendered;
     private final boolean keepsConfiguration;
-    private final Set<String> sharedSettings = new HashSet<>();
+    private final Map<Configs, Difference> differences = new HashMap<>();
+    private final Map<Shape, Shape> shapes = new HashMap<>();
     private final Map<Configs, Distinct> byConfigs = new HashMap<>();
-    private final Map<Distinct, Distinct> interned = new HashMap<>();
-    private final Set<String> keys = new HashSet<>();
+    private List<Configs> sorted = List.of();
 
     /**
      * @param key equal for agents with the same change
@@ -44,61 +44,133 @@ final class DistinctChanges {
     record Distinct(String key, ChangeScope scope, boolean touchesTelemetry) {}
 
     /**
-     * @param keepsConfiguration the change is a version or a restart
-     * @param sample the configurations of up to {@link #SAMPLE} agents, one entry for each agent
+     * What hosts with values of their own have in common.
+     *
+     * @param members of the pipelines, if the configuration stays
      */
-    DistinctChanges(
-            Function<String, Optional<byte[]>> rendered,
-            boolean keepsConfiguration,
-            List<Configs> sample) {
+    private record Shape(ChangeScope scope, List<String> paths, String members) {}
+
+    /**
+     * @param values a hash of the new value at each path; a fleet may have a list for each host
+     */
+    private record Difference(Shape shape, IntBuffer values) {}
+
+    /**
+     * @param keepsConfiguration the change is a version or a restart
+     */
+    DistinctChanges(Function<String, Optional<byte[]>> rendered, boolean keepsConfiguration) {
         this.rendered = rendered;
         this.keepsConfiguration = keepsConfiguration;
-        Map<Configs, Map<String, Value>> differences = new HashMap<>();
-        Map<String, List<Value>> values = new HashMap<>();
-        for (Configs each : keepsConfiguration ? List.<Configs>of() : sample) {
-            differences
-                    .computeIfAbsent(
-                            each, _ -> ChangeScopes.differences(read(each.from()), read(each.to())))
-                    .forEach((path, value) ->
-                            values.computeIfAbsent(path, _ -> new ArrayList<>()).add(value));
+    }
+
+    /**
+     * @param agents one entry for each agent
+     */
+    void sort(List<Configs> agents) {
+        if (agents.equals(sorted)) {
+            return;
         }
-        values.forEach((path, all) -> {
-            int different = Set.copyOf(all).size();
-            if (different <= MAX_VALUES && different < all.size()) {
-                sharedSettings.add(path);
-            }
-        });
+        List<Difference> all =
+                agents.stream()
+                        .map(each -> differences.computeIfAbsent(each, this::compare))
+                        .toList();
+        Set<String> shared = sharedSettings(all);
+        List<String> keys = all.stream().map(each -> key(each, shared)).toList();
+        Set<String> common = mostCommon(keys);
+        Map<Distinct, Distinct> interned = new HashMap<>();
+        byConfigs.clear();
+        for (int index = 0; index < agents.size(); index++) {
+            Shape shape = all.get(index).shape();
+            String key = common.contains(keys.get(index)) ? keys.get(index) : "other";
+            byConfigs.computeIfAbsent(
+                    agents.get(index),
+                    _ ->
+                            interned.computeIfAbsent(
+                                    new Distinct(
+                                            key,
+                                            shape.scope(),
+                                            shape.paths().stream()
+                                                    .anyMatch(ChangeScopes::isTelemetry)),
+                                    same -> same));
+        }
+        sorted = agents;
     }
 
+    /** Of an agent of the last {@link #sort}. */
     Distinct of(Configs configs) {
-        return byConfigs.computeIfAbsent(
-                configs, each -> interned.computeIfAbsent(inspect(each), same -> same));
+        return Objects.requireNonNull(byConfigs.get(configs));
     }
 
-    private Distinct inspect(Configs configs) {
+    private Difference compare(Configs configs) {
         Topology after = read(configs.to());
         Topology before = keepsConfiguration ? after : read(configs.from());
-        ChangeScope scope = ChangeScopes.of(before, after, keepsConfiguration);
-        Map<String, Value> differences = ChangeScopes.differences(before, after);
-        StringBuilder text = new StringBuilder();
-        differences.forEach((path, value) ->
-                text.append(path)
-                        .append(sharedSettings.contains(path) ? "=" + value : "")
-                        .append('\n'));
-        if (keepsConfiguration) {
-            after.pipelines().forEach(pipeline -> text.append(pipeline.members()));
+        Map<String, Value> changed = ChangeScopes.differences(before, after);
+        Shape shape =
+                new Shape(
+                        ChangeScopes.of(before, after, keepsConfiguration),
+                        List.copyOf(changed.keySet()),
+                        keepsConfiguration
+                                ? after.pipelines().stream()
+                                        .map(Topology.Pipeline::members)
+                                        .toList()
+                                        .toString()
+                                : "");
+        return new Difference(
+                shapes.computeIfAbsent(shape, same -> same),
+                IntBuffer.wrap(
+                        changed.values().stream()
+                                .mapToInt(each -> each.toString().hashCode())
+                                .toArray()));
+    }
+
+    /** The paths with few values, of which at least one is on several hosts. */
+    private static Set<String> sharedSettings(List<Difference> all) {
+        Map<String, Set<Integer>> values = new HashMap<>();
+        Set<String> shared = new HashSet<>();
+        for (Difference each : all) {
+            List<String> paths = each.shape().paths();
+            for (int index = 0; index < paths.size(); index++) {
+                Set<Integer> seen = values.computeIfAbsent(paths.get(index), _ -> new HashSet<>());
+                if (seen.size() <= MAX_VALUES && !seen.add(each.values().get(index))) {
+                    shared.add(paths.get(index));
+                }
+            }
         }
-        String key =
-                HexFormat.of()
-                        .formatHex(Sha256.digest(text.toString().getBytes(StandardCharsets.UTF_8)))
-                        .substring(0, KEY_DIGITS);
-        if (keys.size() < MAX_CHANGES) {
-            keys.add(key);
+        values.forEach((path, seen) -> {
+            if (seen.size() > MAX_VALUES) {
+                shared.remove(path);
+            }
+        });
+        return shared;
+    }
+
+    private static String key(Difference difference, Set<String> shared) {
+        StringBuilder text = new StringBuilder(difference.shape().members());
+        List<String> paths = difference.shape().paths();
+        for (int index = 0; index < paths.size(); index++) {
+            String path = paths.get(index);
+            text.append(path)
+                    .append(shared.contains(path) ? "=" + difference.values().get(index) : "")
+                    .append('\n');
         }
-        return new Distinct(
-                keys.contains(key) ? key : "other",
-                scope,
-                differences.keySet().stream().anyMatch(ChangeScopes::isTelemetry));
+        return HexFormat.of()
+                .formatHex(
+                        Sha256.digest(text.toString().getBytes(StandardCharsets.UTF_8)),
+                        0,
+                        KEY_BYTES);
+    }
+
+    private static Set<String> mostCommon(List<String> keys) {
+        Map<String, Long> agents =
+                keys.stream().collect(Collectors.groupingBy(key -> key, Collectors.counting()));
+        return agents.entrySet().stream()
+                .sorted(
+                        Map.Entry.<String, Long>comparingByValue()
+                                .reversed()
+                                .thenComparing(Map.Entry.comparingByKey()))
+                .limit(MAX_CHANGES)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     private Topology read(String hash) {
