@@ -36,7 +36,10 @@ public record Observations(
         Mark mark) {
     public static final Observations NONE = fresh(Before.WELL, Optional.empty(), Optional.empty());
 
-    /** Whose fault it is when an agent does not get along with a change. */
+    /**
+     * Whose fault it is when an agent rejects a change or is unhealthy with it. Whether it was
+     * losing data before is no part of this: the analysis reads that from the baseline.
+     */
     public enum Before {
         /** Nothing speaks against the agent, so it is the fault of the change. */
         WELL,

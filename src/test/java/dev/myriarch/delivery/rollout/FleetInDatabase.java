@@ -182,6 +182,14 @@ public final class FleetInDatabase implements AutoCloseable {
 
     /** The analysis of a replica that has just become the leader, for a fleet without senders. */
     public static AnalysisRounds analysis(Database database, InstantSource clock) {
+        return analysis(database, clock, Instant.EPOCH);
+    }
+
+    /**
+     * @param discardedAt when a replica last discarded reports
+     */
+    public static AnalysisRounds analysis(
+            Database database, InstantSource clock, Instant discardedAt) {
         return new AnalysisRounds(
                 new RolloutStorePg(database),
                 rollout ->
@@ -190,7 +198,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                 rollout,
                                 new RenderedConfigStorePg(database)::find,
                                 (_, _, _) -> List.of()),
-                () -> Instant.EPOCH,
+                () -> discardedAt,
                 clock);
     }
 

@@ -8,6 +8,12 @@ import java.util.Optional;
  * continues with the next round. Not thread-safe.
  */
 public final class Analyzer {
+    /** Report intervals until the first host of a change can be judged. */
+    public static final int TRIAL_INTERVALS = Judge.EVIDENCE;
+
+    /** Report intervals for which missing evidence and a suspected fault may delay a judgement. */
+    public static final int DELAY_INTERVALS = Judge.EVIDENCE + Judge.SUSPICION;
+
     /** With more changed agents, those that have passed are judged only once in an interval. */
     private static final int SMALL = 200;
 

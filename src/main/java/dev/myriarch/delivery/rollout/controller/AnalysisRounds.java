@@ -159,7 +159,7 @@ public final class AnalysisRounds {
         }
     }
 
-    private static RoundInput.Mode mode(Rollout rollout) {
+    static RoundInput.Mode mode(Rollout rollout) {
         if (rollout.state().status() == RolloutStatus.COMPLETED) {
             return RoundInput.Mode.WATCH;
         }

@@ -5,6 +5,8 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.analysis.Analyzer;
+import dev.myriarch.delivery.rollout.analysis.RoundInput;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.Estimate;
 import dev.myriarch.delivery.rollout.decision.Estimate.TargetGroup;
@@ -39,16 +41,22 @@ public final class Forecast {
     /** The longest time that the data flow check adds to a wave. */
     private final Duration dataFlowWait;
 
+    /** Until the first host is judged; zero if there is no such check, or a host has started. */
+    private final Duration trial;
+
     private Forecast(RolloutView view) {
         this.rollout = view.rollout();
         this.policy = view.policy();
         this.targets = view.targets();
         this.freezes = DecisionContext.freezes(rollout, policy);
-        this.dataFlowWait =
+        Duration interval =
                 DataFlowNotes.interval(rollout)
                         .filter(_ -> view.checksDataFlow())
-                        .orElse(Duration.ZERO)
-                        .multipliedBy(2);
+                        .orElse(Duration.ZERO);
+        this.dataFlowWait = interval.multipliedBy(Analyzer.DELAY_INTERVALS);
+        boolean hasStarted =
+                rollout.counts().inProgress() + rollout.counts().of(TargetStatus.SUCCEEDED) > 0;
+        this.trial = hasStarted ? Duration.ZERO : interval.multipliedBy(Analyzer.TRIAL_INTERVALS);
     }
 
     /** Whether {@link #of} needs to know in which time zones the agents are. */
@@ -152,6 +160,7 @@ public final class Forecast {
     private Optional<Instant> end(
             List<TargetGroup> waiting, Instant now, Duration each, boolean isSlow) {
         Optional<Instant> at = Optional.of(now);
+        int first = waiting.stream().mapToInt(TargetGroup::wave).min().orElse(-1);
         for (int wave = 0; wave < rollout.waves().size() && at.isPresent(); wave++) {
             int index = wave;
             List<TargetGroup> groups =
@@ -159,6 +168,9 @@ public final class Forecast {
             int running = isSlow ? rollout.waves().get(wave).counts().inProgress() : 0;
             Instant begin = at.get();
             at = new Rounds(groups, each, isSlow).end(begin, running);
+            if (wave == first && trial.isPositive()) {
+                at = at.map(end -> withTrial(groups, begin, end, isSlow));
+            }
             if (!isSlow) {
                 Instant proven = provenAt(wave, now);
                 at = at.map(end -> later(end, proven));
@@ -170,6 +182,19 @@ public final class Forecast {
             at = at.map(end -> end.plus(checked));
         }
         return at;
+    }
+
+    /** The end of the first wave, whose other agents wait for the judgement of one host. */
+    private Instant withTrial(
+            List<TargetGroup> groups, Instant begin, Instant end, boolean isSlow) {
+        boolean othersWait =
+                AnalysisRounds.mode(rollout) == RoundInput.Mode.ONE_FIRST
+                        && groups.stream().mapToInt(TargetGroup::agents).sum() > 1;
+        PolicySnapshot.Timing timing = policy.timing();
+        if (isSlow) {
+            return othersWait ? end.plus(timing.applyTimeout()).plus(dataFlowWait) : end;
+        }
+        return later(end, begin.plus(trial).plus(othersWait ? timing.healthWait() : Duration.ZERO));
     }
 
     /** How long the checks of a wave take when they pass, at once or only at the timeout. */

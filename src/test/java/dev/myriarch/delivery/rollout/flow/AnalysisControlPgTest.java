@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.Estimate;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
 import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
 import dev.myriarch.lib.db.Jdbc;
@@ -25,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the analysis works together with operators, later commits and the server's own delays. */
 final class AnalysisControlPgTest {
@@ -40,6 +43,42 @@ final class AnalysisControlPgTest {
 
             assertThat(fleet.rollout().state().updatedAt())
                     .isBetween(pausedAt, pausedAt.plusSeconds(1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whileTheServerDiscardsReportsAnAgentNeitherPassesNorFailsForSilence(boolean isSilent) {
+        try (ReportingFleet fleet = new ReportingFleet(1, WAVES, ON, HEALTHY)) {
+            fleet.isOverloaded = true;
+
+            fleet.rollOut("next", isSilent ? Rates.SILENT : HEALTHY);
+
+            assertThat(fleet.started()).containsExactly("succeeded unproven");
+        }
+    }
+
+    @Test
+    void theForecastHasTheTrialOnTheFirstHost() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(2, "waves: [{name: all, percent: 100}]", ON, HEALTHY)) {
+            Estimate estimate =
+                    fleet.database
+                            .previewer()
+                            .of(
+                                    fleet.repository("next", ON).snapshot("next"),
+                                    _ -> Optional.empty())
+                            .fleets()
+                            .getFirst()
+                            .rollout()
+                            .orElseThrow()
+                            .estimate()
+                            .orElseThrow();
+            Instant earliest = estimate.earliestEnd().orElseThrow();
+
+            assertThat(fleet.rollOut("next", HEALTHY).state().finishedAt().orElseThrow())
+                    .isBetween(earliest, earliest.plusSeconds(60))
+                    .isBefore(estimate.latestEnd().orElseThrow());
         }
     }
 

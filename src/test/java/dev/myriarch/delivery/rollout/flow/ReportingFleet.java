@@ -51,6 +51,9 @@ final class ReportingFleet implements AutoCloseable {
     /** Rates of single hosts, by their number, whatever they run. */
     final Map<Integer, Rates> ownRates = new HashMap<>();
 
+    /** Whether the server claims to be discarding reports. */
+    boolean isOverloaded;
+
     /** Hosts that do not react to an offer. */
     final Set<Integer> stuck = new HashSet<>();
 
@@ -159,7 +162,11 @@ final class ReportingFleet implements AutoCloseable {
             run(
                             isLive
                                     ? FleetInDatabase.analysis(
-                                            database.database(), database.clock())
+                                            database.database(),
+                                            database.clock(),
+                                            isOverloaded
+                                                    ? database.clock().instant()
+                                                    : Instant.EPOCH)
                                     : watch,
                             round)
                     .ifPresent(result -> {
