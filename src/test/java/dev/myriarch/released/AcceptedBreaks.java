@@ -30,6 +30,11 @@ record AcceptedBreaks(List<String> breaks) {
         return read(release.directory().resolve("changed-chart-values.txt"));
     }
 
+    /** Results of requests, searches and commands that a later release changed. */
+    static AcceptedBreaks ofResults(Release release) {
+        return read(release.directory().resolve("changed-results.txt"));
+    }
+
     private static AcceptedBreaks read(Path file) {
         return parse(Files.exists(file) ? Release.read(file) : "");
     }
@@ -53,6 +58,7 @@ record AcceptedBreaks(List<String> breaks) {
     List<String> missingFrom(String upgradeNotes) {
         return breaks.stream()
                 .filter(line -> !upgradeNotes.contains("`" + formerName(line) + "`"))
+                .filter(line -> !upgradeNotes.contains("." + formerName(line) + "`"))
                 .toList();
     }
 

@@ -106,6 +106,11 @@ record CommandExtractor(Snapshot snapshot) {
         if (argument.isMultiValue()) {
             attributes.put("repeatable", "true");
         }
+        Object fallback =
+                argument.defaultValue() == null ? argument.initialValue() : argument.defaultValue();
+        if (fallback != null && !required) {
+            attributes.put(Snapshot.DEFAULT, fallback.toString());
+        }
         return attributes;
     }
 }

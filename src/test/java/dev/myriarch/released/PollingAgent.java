@@ -17,7 +17,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,6 +56,30 @@ final class PollingAgent {
                 .addNonIdentifyingAttributes(attribute("site.name", "Zürich: \"Süd\""));
         PollingAgent agent = new PollingAgent(state);
         agent.startCollector(now);
+        return agent;
+    }
+
+    /** An unhealthy agent that has only these attributes. */
+    static PollingAgent failing(Map<String, String> attributes, Instant now) {
+        PollingAgent agent = create("", "", now);
+        agent.state.getAgentDescriptionBuilder().clear();
+        new TreeMap<>(attributes)
+                .forEach((key, value) -> {
+                    if (key.startsWith("service.")) {
+                        agent.state
+                                .getAgentDescriptionBuilder()
+                                .addIdentifyingAttributes(attribute(key, value));
+                    } else {
+                        agent.state
+                                .getAgentDescriptionBuilder()
+                                .addNonIdentifyingAttributes(attribute(key, value));
+                    }
+                });
+        agent.state
+                .getHealthBuilder()
+                .setHealthy(false)
+                .setStatus("StatusPermanentError")
+                .setLastError("the port is in use");
         return agent;
     }
 

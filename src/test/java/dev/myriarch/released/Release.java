@@ -31,6 +31,10 @@ record Release(String commit) {
         return directory().resolve("migrations.sha256");
     }
 
+    Path resultsFile() {
+        return directory().resolve("results.txt");
+    }
+
     Snapshot snapshot() {
         return Snapshot.parse(read(snapshotFile()));
     }

@@ -16,17 +16,21 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Records the snapshot and the stored data of a release; {@code scripts/tools/record-release} runs
- * it.
+ * Records the snapshot, the stored data and the results of a release; {@code
+ * scripts/tools/record-release} runs it.
  */
 record ReleaseRecorder(Release release, Build build, Path work) {
-    /** Arguments: the commit, its jar, and an empty working directory. */
-    public static void main(String[] arguments) throws IOException {
+    /**
+     * Arguments: the commit, its jar, and an empty working directory. The stored data of a listed
+     * release is kept.
+     */
+    public static void main(String[] arguments) throws IOException, SQLException {
         Release release = new Release(arguments[0]);
         Path jar = Path.of(arguments[1]).toAbsolutePath();
         Build build = new Build(jar.toString());
@@ -34,14 +38,32 @@ record ReleaseRecorder(Release release, Build build, Path work) {
         ReleaseRecorder recorder = new ReleaseRecorder(release, build, work);
         Files.createDirectories(release.directory());
         recorder.recordSnapshot();
+        if (!Release.all().contains(release)) {
+            recorder.recordStoredData(jar);
+        }
+        recorder.recordResults();
+        recorder.requireNoTraceOfThisMachine();
+    }
+
+    private void recordStoredData(Path jar) throws IOException {
         try (FileSystem content = FileSystems.newFileSystem(jar)) {
             Files.write(release.migrationChecksums(), MigrationChecksums.of(content.getPath("/")));
         }
         new ServerRecorder(release, build, work.resolve("server")).record();
         if (release.hasUpdater()) {
-            recorder.recordUpdater();
+            recordUpdater();
         }
-        recorder.requireNoTraceOfThisMachine();
+    }
+
+    /** Replays twice, because a result that the release itself does not repeat is of no use. */
+    private void recordResults() throws IOException, SQLException {
+        List<String> inputs = ReplayInputs.of(release);
+        Replay replay = new Replay(ServerRecording.of(release), build, work);
+        List<ReplayResult> results = replay.run(inputs);
+        Files.writeString(release.resultsFile(), ReplayResult.text(results));
+        assertThat(replay.differences(results))
+                .as("results that vary; change %s or VaryingValues", ReplayInputs.FILE)
+                .isEmpty();
     }
 
     private void recordSnapshot() throws IOException {

@@ -53,5 +53,13 @@ class ReleasedInterfacesPgTest {
                     .as(kind)
                     .hasSizeGreaterThan(20);
         }
+        for (String kind : List.of("api", "command", "gitops", "setting")) {
+            assertThat(release.snapshot().entries())
+                    .as("defaults of %s", kind)
+                    .anySatisfy((name, attributes) -> {
+                        assertThat(name).startsWith(kind + " ");
+                        assertThat(attributes).containsKey(Snapshot.DEFAULT);
+                    });
+        }
     }
 }

@@ -78,6 +78,9 @@ record SchemaDocument(Map<String, Object> root) {
             COPIED.stream()
                     .filter(schema::containsKey)
                     .forEach(key -> attributes.put(key, String.valueOf(schema.get(key))));
+            if (direction == Direction.INPUT && schema.get("default") != null) {
+                attributes.put(Snapshot.DEFAULT, String.valueOf(schema.get("default")));
+            }
             return attributes;
         }
     }

@@ -161,7 +161,7 @@ final class ServerProcess implements AutoCloseable {
         assertThat(process.errors()).filteredOn(line -> line.contains("ERROR")).isEmpty();
     }
 
-    private URI url() {
+    URI url() {
         return URI.create("http://" + process.awaitLine("listening on: ", Build.TIMEOUT));
     }
 

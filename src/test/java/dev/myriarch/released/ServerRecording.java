@@ -1,9 +1,13 @@
 package dev.myriarch.released;
 
+import dev.myriarch.platform.cluster.pg.DatabaseClock;
+import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +92,22 @@ record ServerRecording(Path directory) {
             }
         }
         return agents;
+    }
+
+    /** Also sets the database's clock, and so the server's, to a time after the dump. */
+    void restore(TestDatabase database, Duration afterDump) throws IOException, SQLException {
+        DatabaseDump.restore(Files.readString(dump()), database);
+        Instant now = new DatabaseClock(database.database()).instant();
+        long seconds = Duration.between(now, dumpedAt().plus(afterDump)).toSeconds() + 1;
+        database.moveClock(seconds + " seconds");
+    }
+
+    /** Writes the release's settings and repository for a server that runs in {@code target}. */
+    void writeServerFiles(Path target, TestDatabase database) throws IOException {
+        Files.copy(settings(), target.resolve(ServerFiles.SETTINGS));
+        ServerFiles.writeSecrets(target, Build.dsn(database));
+        Files.createDirectories(target.resolve("repository"));
+        Files.copy(objects(), target.resolve(ServerProcess.OBJECTS));
     }
 
     Instant dumpedAt() throws IOException {

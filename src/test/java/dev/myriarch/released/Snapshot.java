@@ -17,6 +17,9 @@ final class Snapshot {
     /** Separates the members of an attribute that is a set, such as {@code enum}. */
     static final String SEPARATOR = ",";
 
+    /** The attribute that holds the value of an input that is omitted. */
+    static final String DEFAULT = "default";
+
     private final SortedMap<String, SortedMap<String, String>> entries = new TreeMap<>();
 
     static Snapshot parse(String text) {

@@ -17,6 +17,9 @@ final class SnapshotComparison {
     private static final List<String> FIXED =
             List.of("format", "operationId", "permission", "repeatable", "variable");
 
+    /** Defaults that mean the same as none. */
+    private static final Set<String> EMPTY = Set.of("", "\"\"", "[]", "{}", "false");
+
     private static final List<String> UPPER_LIMITS = List.of("maximum", "maxLength", "maxItems");
     private static final List<String> LOWER_LIMITS = List.of("minimum", "minLength", "minItems");
 
@@ -88,6 +91,9 @@ final class SnapshotComparison {
         if (isRequired(is) && !isRequired(was)) {
             changes.add("is required");
         }
+        if (was.containsKey(Snapshot.DEFAULT) && !fallback(was).equals(fallback(is))) {
+            changes.add(changed(Snapshot.DEFAULT, was, is));
+        }
         if (is.containsKey("enum") && !was.containsKey("enum")) {
             changes.add("accepts only a fixed set of values");
         }
@@ -115,6 +121,11 @@ final class SnapshotComparison {
     private static String changed(String key, Map<String, String> was, Map<String, String> is) {
         return "%s is %s, was %s"
                 .formatted(key, is.getOrDefault(key, "not set"), was.getOrDefault(key, "not set"));
+    }
+
+    private static String fallback(Map<String, String> attributes) {
+        String value = attributes.getOrDefault(Snapshot.DEFAULT, "");
+        return EMPTY.contains(value) ? "" : value;
     }
 
     private static boolean isInput(Map<String, String> attributes) {

@@ -32,7 +32,7 @@ class SnapshotComparisonTest {
                   responses: {"201": {description: created}}
             components:
               parameters:
-                limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500}}
+                limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 50}}
               responses:
                 Things: {content: {application/json: {schema: {$ref: "#/components/schemas/Thing"}}}}
               schemas:
@@ -52,6 +52,7 @@ class SnapshotComparisonTest {
                     name: color, | name: color, required: true, | api GET /things query color: is required
                     [red, green] | [red] | api GET /things query color: the value green is gone
                     maximum: 500 | maximum: 100 | api GET /things query limit: maximum is 100, was 500
+                    default: 50 | default: 20 | api GET /things query limit: default is 20, was 50
                     minimum: 1 | minimum: 2 | api GET /things query limit: minimum is 2, was 1
                     requestBody: { | requestBody: {required: true, | api POST /things request: is required
                     required: [name] | required: [name, size] | api POST /things request json.size: is required
@@ -116,6 +117,8 @@ class SnapshotComparisonTest {
     @ParameterizedTest
     @CsvSource({
         "type=text, type=list, 'setting a: type is list, was text'",
+        "default=90s, default=60s, 'setting a: default is 60s, was 90s'",
+        "default=[], default=[a], 'setting a: default is [a], was []'",
         "variable=A, variable=B, 'setting a: variable is B, was A'"
     })
     void reportsChangedSetting(String before, String after, String expected) {
@@ -138,6 +141,16 @@ class SnapshotComparisonTest {
                 .containsExactly(
                         "command tool --all: type is text, was flag",
                         "command tool exit code 3: is gone");
+    }
+
+    @Test
+    void reportsChangedDefaultOfAFlagWhetherDeclaredOrInitial() {
+        Snapshot released =
+                command(OptionSpec.builder("--limit").type(int.class).defaultValue("50"), "");
+        Snapshot current =
+                command(OptionSpec.builder("--limit").type(int.class).initialValue(20), "");
+        assertThat(SnapshotComparison.breaks(released, current))
+                .containsExactly("command tool --limit: default is 20, was 50");
     }
 
     @Test

@@ -106,14 +106,13 @@ final class SnapshotExtractor {
 
     private void addSettings(String program, Object settings) {
         for (Object setting : list(settings)) {
-            addSetting(
-                    "setting " + program + " " + call(setting, "path"),
-                    (String) call(setting, "type"),
-                    (String) call(setting, "variable"));
+            String name = "setting " + program + " " + call(setting, "path");
+            addSetting(name, (String) call(setting, "type"), (String) call(setting, "variable"));
+            snapshot.add(name, Map.of(Snapshot.DEFAULT, (String) call(setting, "fallback")));
         }
     }
 
-    /** A renamed setting has the type of its replacement. */
+    /** A renamed setting has the type and the default of its replacement. */
     private void addDeprecatedSettings() {
         Object environment = product.callStatic("ServerEnvironment", "of", Map.of());
         for (Object alias : list(product.constant("SettingAlias", "ALL"))) {
@@ -122,6 +121,11 @@ final class SnapshotExtractor {
             if (type == null) {
                 String replacement = "setting myriarchd " + call(alias, "replacement");
                 type = snapshot.attribute(replacement, "type").orElse("unknown");
+                snapshot.attribute(replacement, Snapshot.DEFAULT)
+                        .ifPresent(fallback ->
+                                snapshot.add(
+                                        "setting myriarchd " + name,
+                                        Map.of(Snapshot.DEFAULT, fallback)));
             }
             boolean hasVariable = (Boolean) call(alias, "hasVariable");
             addSetting(

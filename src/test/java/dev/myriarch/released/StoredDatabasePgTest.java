@@ -7,13 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Migrations;
-import dev.myriarch.platform.cluster.pg.DatabaseClock;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,7 +43,7 @@ class StoredDatabasePgTest {
     @ParameterizedTest
     @MethodSource("dev.myriarch.released.Release#all")
     void migrationsKeepEveryRowAndValue(Release release) throws Exception {
-        restore(ServerRecording.of(release));
+        ServerRecording.of(release).restore(database, Duration.ZERO);
         Map<String, List<Value>> before = DatabaseDump.rows(database);
         for (String table :
                 List.of("agents", "agent_events", "audit_events", "enrollment_tokens")) {
@@ -60,7 +58,7 @@ class StoredDatabasePgTest {
 
     @Test
     void comparisonReportsLostRowsColumnsAndValues() throws Exception {
-        restore(ServerRecording.of(Release.all().getLast()));
+        ServerRecording.of(Release.all().getLast()).restore(database, Duration.ZERO);
         Map<String, List<Value>> before = DatabaseDump.rows(database);
         for (String sql :
                 List.of(
@@ -80,13 +78,13 @@ class StoredDatabasePgTest {
     @MethodSource("dev.myriarch.released.Release#all")
     void serverContinuesWhereTheReleaseStopped(Release release) throws Exception {
         ServerRecording recording = ServerRecording.of(release);
-        restore(recording);
+        recording.restore(database, Duration.ZERO);
         Map<String, List<Value>> history = new TreeMap<>(DatabaseDump.rows(database));
         int rollouts = history.getOrDefault("rollouts", List.of()).size();
         history.keySet().retainAll(HISTORY);
         Map<String, PollingAgent> agents = recording.agents();
         String token = recording.value(ServerRecording.ENROLLMENT_TOKEN).orElseThrow();
-        writeServerFiles(recording);
+        recording.writeServerFiles(directory, database);
 
         try (ServerProcess server = ServerProcess.start(Build.CURRENT, directory, database)) {
             server.awaitReady();
@@ -118,21 +116,6 @@ class StoredDatabasePgTest {
                 .isSubsetOf(AcceptedBreaks.ofData(release).breaks());
         Build.CURRENT.run(
                 directory, ServerProcess.MAIN, "audit", "verify", "--config", ServerFiles.SETTINGS);
-    }
-
-    /** Also sets the database's clock, and so the server's, to the time of the dump. */
-    private void restore(ServerRecording recording) throws IOException, SQLException {
-        DatabaseDump.restore(Files.readString(recording.dump()), database);
-        Instant now = new DatabaseClock(database.database()).instant();
-        long seconds = Duration.between(now, recording.dumpedAt()).toSeconds() + 1;
-        database.moveClock(seconds + " seconds");
-    }
-
-    private void writeServerFiles(ServerRecording recording) throws IOException {
-        Files.copy(recording.settings(), directory.resolve(ServerFiles.SETTINGS));
-        ServerFiles.writeSecrets(directory, Build.dsn(database));
-        Files.createDirectories(directory.resolve("repository"));
-        Files.copy(recording.objects(), directory.resolve(ServerProcess.OBJECTS));
     }
 
     private static void assertApiTokensKeepTheirState(

@@ -1,5 +1,6 @@
 package dev.myriarch.released;
 
+import static dev.myriarch.released.Build.MYRCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
@@ -20,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The current build opens the files that a release wrote, and has its migrations unchanged. */
 class StoredFilesTest {
-    private static final String MYRCTL = "dev.myriarch.myrctl.Myrctl";
     private static final Path HERE = Path.of("").toAbsolutePath();
 
     @TempDir private Path directory;
