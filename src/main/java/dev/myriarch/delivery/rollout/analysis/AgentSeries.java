@@ -51,6 +51,10 @@ final class AgentSeries {
         return samples;
     }
 
+    List<FlowSample> samplesWithTraffic(ComponentSignal key) {
+        return samples.stream().filter(each -> isActive(each.figures().of(key))).toList();
+    }
+
     boolean isEmpty() {
         return samples.isEmpty();
     }
@@ -67,7 +71,11 @@ final class AgentSeries {
 
     /** Whether items ever reached one of the components. */
     boolean hasTraffic(Collection<ComponentSignal> keys) {
-        return any(keys, each -> items(each) > 0 || each.queueSize() > 0);
+        return any(keys, AgentSeries::isActive);
+    }
+
+    private static boolean isActive(ComponentFigures figures) {
+        return items(figures) > 0 || figures.queueSize() > 0;
     }
 
     boolean hasDelivered(Collection<ComponentSignal> keys) {

@@ -21,13 +21,22 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
     static final int FALL = 3;
 
     /** A rise loses nothing, and bursts are common, so it must last longer. */
-    private static final int RISE = 5;
+    private static final int RISE = 8;
 
-    /** The parts of a period are this many intervals long, so that a scrape falls into each. */
+    /** The parts of a period are at least this many intervals long. */
     private static final int PART = 2;
+
+    /** A report below this share of the mean is one between two scrapes or jobs. */
+    private static final double IDLE = 0.05;
+
+    /** Two levels that differ by less than this factor are alike. */
+    private static final double ALIKE = 1.5;
 
     /** Standard deviations of a Poisson count: few items halve by chance. */
     private static final double COUNT_DEVIATIONS = 3;
+
+    /** The same below the policy's limit: an allowed fall of few items crosses it by chance. */
+    private static final double LIMIT_DEVIATIONS = 1.5;
 
     enum Certainty {
         /** It is beyond the limit, and the series has varied as much before. */
@@ -55,7 +64,8 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
     Optional<Deviation> compare(Series before, Series after, double scale) {
         Series recent = recent(before);
         double expected = recent.mean() * scale;
-        Series latest = after.last(PART * interval);
+        long cycle = part(before, recent.mean() * IDLE);
+        Series latest = after.last(cycle);
         if (expected <= 0 || latest.isEmpty()) {
             return Optional.empty();
         }
@@ -63,13 +73,18 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         if (!isBeyondLimit(latest.mean(), expected, isFall)) {
             return Optional.empty();
         }
-        long length = (isFall ? FALL : RISE) * interval;
+        long part = isFall ? Math.max(cycle, part(before, ALIKE * latest.mean() / scale)) : cycle;
+        long length = Math.max(part + interval, (isFall ? FALL : RISE) * interval);
         Series period = after.last(length);
-        Series.Range parts = period.range(PART * interval);
+        Series.Range parts = period.range(part);
         boolean hasLasted =
                 period.covers(length)
                         && isBeyondLimit(isFall ? parts.high() : parts.low(), expected, isFall);
         Series measured = hasLasted ? period : latest;
+        Series.Range usual = usual(before, measured, length);
+        if (isFall && usual.low() > 0 && measured.mean() >= usual.low() * scale) {
+            return Optional.empty();
+        }
         boolean isUnusual =
                 Stream.of(measured, after.last(WINDOW * interval))
                         .anyMatch(each ->
@@ -82,6 +97,19 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         return Optional.of(
                 new Deviation(
                         measured.mean() / expected, certainty, recent.period(), measured.period()));
+    }
+
+    /**
+     * A length in which the series has always risen above a level, as with a scrape or a job. It is
+     * twice the longest time at that level, because merged samples show only a part of it.
+     */
+    private long part(Series before, double level) {
+        return Math.clamp(2 * before.longestAtMost(level), PART * interval, WINDOW * interval);
+    }
+
+    /** The range that the series had in periods as long as {@code after}. */
+    private static Series.Range usual(Series before, Series after, long minLength) {
+        return before.range(Math.min(Math.max(after.span(), minLength), before.span() / 2));
     }
 
     /** What the expected level comes from: the latest reports, or all if those have no input. */
@@ -102,15 +130,16 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
      */
     private boolean isOutsideRange(
             Series before, Series after, double expected, double scale, long minLength) {
-        long length = Math.min(Math.max(after.span(), minLength), before.span() / 2);
-        Series.Range range = before.range(length);
+        Series.Range range = usual(before, after, minLength);
         if (after.mean() > expected) {
             double high = Math.max(range.high() * scale, expected);
             return before.covers(FALL * interval) && after.mean() > high * high / expected;
         }
         double low = Math.min(range.low() * scale, expected);
         double items = expected * after.base() * Math.max(1, (double) minLength / after.span());
-        double missing = items * (1 - after.mean() / expected);
-        return after.mean() < low * low / expected && missing > COUNT_DEVIATIONS * Math.sqrt(items);
+        double share = after.mean() / expected;
+        return after.mean() < low * low / expected
+                && items * (1 - share) > COUNT_DEVIATIONS * Math.sqrt(items)
+                && items * (minFactor - share) > LIMIT_DEVIATIONS * Math.sqrt(items * minFactor);
     }
 }

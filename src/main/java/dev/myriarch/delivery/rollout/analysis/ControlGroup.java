@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Other agents of the fleet, which show what would have happened without the change. Remembers its
@@ -24,10 +23,11 @@ final class ControlGroup {
     /** With this share of comparable agents, a problem is not the fault of one host. */
     static final double COMMON = 0.25;
 
-    private final List<Peer> unchanged;
-    private final List<Peer> changed;
+    private final Sample unchanged;
+    private final Sample changed;
     private final long grain;
     private final Map<List<?>, Optional<Double>> answers = new HashMap<>();
+    private final Map<List<?>, FleetSum> sums = new HashMap<>();
 
     /**
      * @param all its whole history
@@ -41,6 +41,15 @@ final class ControlGroup {
             boolean hasPassed,
             List<CollectorLogEntry> logs) {}
 
+    /**
+     * @param weight how many agents of the fleet each peer stands for
+     */
+    record Sample(List<Peer> peers, double weight) {
+        static Sample of(List<Peer> peers, int sampled, long agents) {
+            return new Sample(peers, Math.max(1, (double) agents / Math.max(1, sampled)));
+        }
+    }
+
     /** Whether other agents have a problem too. */
     enum Shared {
         /**
@@ -52,7 +61,7 @@ final class ControlGroup {
         PASSED
     }
 
-    ControlGroup(List<Peer> unchanged, List<Peer> changed, Duration interval) {
+    ControlGroup(Sample unchanged, Sample changed, Duration interval) {
         this.unchanged = unchanged;
         this.changed = changed;
         grain = Math.max(1, interval.toMillis() / 2);
@@ -64,7 +73,7 @@ final class ControlGroup {
      */
     Shared shares(Observation seen, List<?> question, Function<Peer, Optional<Boolean>> has) {
         Optional<Double> control =
-                remembered(List.of("unchanged", question), () -> share(unchanged, has));
+                remembered(List.of("unchanged", question), () -> share(unchanged.peers(), has));
         if (control.isPresent()) {
             return control.get() >= COMMON ? Shared.UNCHANGED : Shared.NO;
         }
@@ -84,14 +93,16 @@ final class ControlGroup {
     }
 
     private List<Peer> passed() {
-        return changed.stream().filter(Peer::hasPassed).toList();
+        return changed.peers().stream().filter(Peer::hasPassed).toList();
     }
 
     /** The median factor by which a series changed between two periods; empty without a control. */
     Optional<Double> factor(Observation seen, SeriesKey metric, Comparison.Deviation own) {
         List<?> question =
                 List.of("factor", metric, key(own.before()), key(own.after()), own.isFall());
-        return remembered(List.of("unchanged", question), () -> factor(unchanged, metric, own))
+        return remembered(
+                        List.of("unchanged", question),
+                        () -> factor(unchanged.peers(), metric, own))
                 .or(() ->
                         seen.isFirstJudgement()
                                 ? remembered(
@@ -118,45 +129,13 @@ final class ControlGroup {
     }
 
     /**
-     * The sum of a series on all other agents in a period, changed ones too. Only agents count that
-     * have reported in both periods of the deviation.
-     */
-    double othersSum(
-            AgentId self, SeriesKey metric, Comparison.Deviation own, Series.Period period) {
-        Function<Stream<Peer>, Double> sum =
-                peers ->
-                        peers.map(peer -> peer.all().series(metric))
-                                .filter(each ->
-                                        !each.over(own.before()).isEmpty()
-                                                && !each.over(own.after()).isEmpty())
-                                .mapToDouble(each -> each.within(period).mean())
-                                .sum();
-        double all =
-                remembered(
-                                List.of(
-                                        "sum",
-                                        metric,
-                                        key(own.before()),
-                                        key(own.after()),
-                                        key(period)),
-                                () ->
-                                        Optional.of(
-                                                sum.apply(
-                                                        Stream.concat(
-                                                                unchanged.stream(),
-                                                                changed.stream()))))
-                        .orElseThrow();
-        return all - sum.apply(changed.stream().filter(peer -> peer.agent().equals(self)));
-    }
-
-    /**
      * The mean of the unchanged agents that have the series; empty if none reported in the period.
      */
     Optional<Double> mean(SeriesKey metric, Series.Period period) {
         return remembered(
                 List.of("mean", metric, key(period)),
                 () ->
-                        unchanged.stream()
+                        unchanged.peers().stream()
                                 .filter(peer ->
                                         metric.keys().isEmpty()
                                                 || peer.stable().hasTraffic(metric.keys()))
@@ -167,6 +146,14 @@ final class ControlGroup {
                                 .stream()
                                 .boxed()
                                 .findFirst());
+    }
+
+    /** Whether the other agents have gained the items that one has lost, or the reverse. */
+    FleetSum.Movement movement(Observation seen, SeriesKey metric, Comparison.Deviation own) {
+        return sums.computeIfAbsent(
+                        List.of(metric, key(own.before()), key(own.after())),
+                        _ -> FleetSum.of(List.of(unchanged, changed), metric, own))
+                .movement(seen, metric, own);
     }
 
     /** Equal for periods that differ by less than half an interval. */

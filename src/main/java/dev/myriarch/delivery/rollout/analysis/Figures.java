@@ -12,7 +12,7 @@ final class Figures {
 
     /** Rounds to 0 or 100 only if that is exact. */
     static String percent(double share) {
-        return (share >= 1 ? 100 : Math.clamp(Math.round(share * 100), 1, 99)) + " %";
+        return Math.clamp(Math.round(share * 100), share > 0 ? 1 : 0, share < 1 ? 99 : 100) + " %";
     }
 
     static String number(double value) {

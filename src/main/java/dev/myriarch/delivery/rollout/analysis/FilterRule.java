@@ -1,31 +1,25 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.Comparison.Certainty;
+import dev.myriarch.delivery.rollout.analysis.Comparison.Deviation;
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowSample;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds a filter or sampler that has begun to discard most of a pipeline, where the exporters hide
  * that because other pipelines send them more. Pure.
  */
 record FilterRule(RoundInput round) {
-    /** Of fewer items, a filter may discard most by chance. */
-    private static final int MIN_ITEMS = 20;
-
     /** Close to the limit, two findings for one cause are better than none. */
     private static final double MARGIN = 0.8;
-
-    /** Items that reached a processor, and that it passed on. */
-    private record Counts(double in, double out, double seconds) {
-        double passed() {
-            return in > 0 ? out / in : 1;
-        }
-    }
 
     List<Symptom> of(Observation seen) {
         return seen.baseline().isEmpty()
@@ -38,22 +32,27 @@ record FilterRule(RoundInput round) {
 
     private Optional<Symptom> symptom(Observation seen, ChangeScope.Filter filter) {
         double maxDrop = round.rules().maxVolumeDropPercent() / 100.0;
-        double before =
-                filter.earlier().stream()
-                        .mapToDouble(each -> counts(seen.before(), each).passed())
-                        .reduce(1, (one, other) -> one * other);
-        Counts now = counts(seen.after(), filter.name());
-        if (now.passed() >= before * (1 - maxDrop)) {
+        Series before = passed(seen.before(), filter.earlier());
+        Series after = passed(seen.after(), Set.of(filter.name()));
+        Optional<Deviation> fall =
+                new Comparison(round.millis(1), 1 - maxDrop, 0, 0)
+                        .compare(before, after, 1)
+                        .filter(each -> each.certainty() != Certainty.WITHIN_VARIATION);
+        if (fall.isEmpty()) {
             return Optional.empty();
         }
-        double expected = now.in() * before / now.seconds();
-        double discarded = expected - now.out() / now.seconds();
+        double expected = before.over(fall.get().before()).mean();
+        Series now = after.over(fall.get().after());
+        double discarded = (expected - now.mean()) * now.base() * 1000 / (double) now.span();
         if (filter.exporters().stream()
                 .anyMatch(each -> showsAt(seen, each, discarded / maxDrop))) {
             return Optional.empty();
         }
+        // A job may have items in only one report, and then there is no further one to wait for.
         boolean isCertain =
-                now.in() * before >= MIN_ITEMS && seen.covers(round.millis(Comparison.FALL));
+                fall.get().certainty() == Certainty.CERTAIN
+                        || (seen.covers(round.millis(Comparison.FALL))
+                                && after.mean() < expected * (1 - maxDrop));
         return Optional.of(
                 new Symptom(
                         Subject.of(FindingCode.OUTPUT_FELL, filter.name()),
@@ -61,10 +60,10 @@ record FilterRule(RoundInput round) {
                         "%s passes on %s of the %s of its pipeline, where %s got through before"
                                 .formatted(
                                         filter.name().component().id(),
-                                        Figures.percent(now.passed()),
+                                        Figures.percent(now.mean()),
                                         filter.name().signal().text(),
-                                        Figures.percent(before)),
-                        seen.target().startedAt(),
+                                        Figures.percent(expected)),
+                        fall.get().after().start(),
                         Optional.empty()));
     }
 
@@ -78,17 +77,30 @@ record FilterRule(RoundInput round) {
         return rate > 0 && rate < maxRate * MARGIN;
     }
 
-    private static Counts counts(AgentSeries reports, ComponentSignal processor) {
-        double in = 0;
-        double out = 0;
-        double covered = 0;
+    /**
+     * The share of their items that get through all of these processors, in the reports in which
+     * they had any. Without processors it is 1.
+     */
+    private static Series passed(AgentSeries reports, Set<ComponentSignal> processors) {
+        List<Series.Point> points = new ArrayList<>();
         for (FlowSample sample : reports.samples()) {
-            ComponentFigures figures = sample.figures().of(processor);
-            double seconds = sample.span().toMillis() / 1000.0;
-            in += figures.accepted() * seconds;
-            out += figures.sent() * seconds;
-            covered += seconds;
+            double input = processors.isEmpty() ? 1 : 0;
+            double share = 1;
+            for (ComponentSignal processor : processors) {
+                ComponentFigures figures = sample.figures().of(processor);
+                input = Math.max(input, figures.accepted());
+                share *= figures.accepted() > 0 ? figures.sent() / figures.accepted() : 1;
+            }
+            double items = input * (double) sample.span().toMillis() / 1000;
+            if (items > 0) {
+                points.add(
+                        new Series.Point(
+                                sample.from().toEpochMilli(),
+                                sample.to().toEpochMilli(),
+                                items * share,
+                                items));
+            }
         }
-        return new Counts(in, out, covered);
+        return new Series(points);
     }
 }

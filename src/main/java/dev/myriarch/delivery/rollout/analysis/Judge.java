@@ -87,6 +87,7 @@ record Judge(RoundInput round, ControlGroup control) {
         List<Symptom> errors = new ArrayList<>(losses);
         errors.addAll(new LogRules(round, control).of(seen, losses));
         List<Symptom> all = new ArrayList<>(errors);
+        all.addAll(new FilterRule(round).of(seen));
         all.addAll(
                 new LevelRules(round, control)
                         .of(
@@ -98,7 +99,7 @@ record Judge(RoundInput round, ControlGroup control) {
         return all;
     }
 
-    /** A component that loses data proves nothing, whoever is to blame. */
+    /** A component that loses data proves nothing, whoever is to blame; nor does one that may. */
     private static boolean isShown(Observation seen, Part part, List<Symptom> symptoms) {
         Set<ComponentSignal> keys =
                 new HashSet<>(
@@ -108,7 +109,10 @@ record Judge(RoundInput round, ControlGroup control) {
         keys.addAll(part.exporters().isEmpty() ? part.receivers() : Set.of());
         return seen.scope().isShown(part, seen.after())
                 && symptoms.stream()
-                        .noneMatch(each -> each.isExcused() && each.isAbout(keys) && isLoss(each));
+                        .noneMatch(each -> each.isExcused() && each.isAbout(keys) && isLoss(each))
+                && symptoms.stream()
+                        .filter(each -> each.isAbout(keys) || each.isAbout(part.receivers()))
+                        .noneMatch(Symptom::isUnclearFall);
     }
 
     private static boolean isLoss(Symptom symptom) {
@@ -166,6 +170,10 @@ record Judge(RoundInput round, ControlGroup control) {
         }
         if (result == CheckResult.PASSED) {
             return new FlowSummary.Group(FlowFinding.FLOWING, 1, hosts, FlowFinding.FLOWING_TEXT);
+        }
+        Optional<Symptom> unclear = symptoms.stream().filter(Symptom::isUnclearFall).findFirst();
+        if (unclear.isPresent()) {
+            return new FlowSummary.Group(FlowFinding.NO_TRAFFIC, 1, hosts, unclear.get().text());
         }
         if (round.hasDiscarded()) {
             return new FlowSummary.Group(

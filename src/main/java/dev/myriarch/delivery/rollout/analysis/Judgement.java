@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,6 +27,17 @@ record Judgement(
 
     boolean isSuspected() {
         return symptoms.stream().anyMatch(each -> each.grade() == Symptom.Grade.SUSPECTED);
+    }
+
+    /** Why it has not shown the change or a part of it, if that is more than a lack of traffic. */
+    Optional<String> doubt() {
+        if (result == CheckResult.INCONCLUSIVE) {
+            return Optional.of(summary.text());
+        }
+        return symptoms.stream()
+                .filter(each -> result == CheckResult.PASSED && each.isUnclearFall())
+                .map(Symptom::text)
+                .findFirst();
     }
 
     /** An agent that has never reported is no sign against the change. */

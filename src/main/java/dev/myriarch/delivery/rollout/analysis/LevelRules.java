@@ -3,14 +3,13 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Endpoint;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Fate;
 import dev.myriarch.delivery.rollout.analysis.Comparison.Deviation;
+import dev.myriarch.delivery.rollout.analysis.ControlledComparison.Graded;
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
-import dev.myriarch.platform.domain.AgentId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,12 +27,6 @@ record LevelRules(RoundInput round, ControlGroup control) {
 
     /** Batches reach an exporter in another report than their receiver, so this is above 1. */
     private static final double MAX_OUTPUT_PER_INPUT = 1.5;
-
-    /** Without a control group, traffic is compared only with a baseline of at most this age. */
-    private static final Duration MAX_UNCONTROLLED = Duration.ofMinutes(15);
-
-    /** A fleet's sum that changes by less than this share holds. */
-    private static final double SUM_TOLERANCE = 0.1;
 
     /**
      * @param losses what {@link LossRules} has found: a fall with an error is reported as that
@@ -132,15 +125,10 @@ record LevelRules(RoundInput round, ControlGroup control) {
         Comparison comparison = comparison(MIN_ITEMS_RISE);
         return controlled(seen, metric, comparison)
                 .filter(each -> !isTakenOver(seen, endpoint, comparison, each.deviation()))
-                .map(each -> {
-                    Symptom symptom = volume(seen, endpoint, each, false);
-                    return hasMoved(seen, endpoint, metric, each.deviation())
-                                    || (each.deviation().isFall()
-                                            && hasOtherSignalMoved(seen, endpoint))
-                            ? symptom.graded(
-                                    Grade.ELSEWHERE, "the fleet's sum holds, so senders have moved")
-                            : symptom;
-                });
+                .map(each ->
+                        endpoint.isShared()
+                                ? listener(seen, endpoint, each)
+                                : volume(seen, endpoint, each, false));
     }
 
     private boolean isTakenOver(
@@ -153,37 +141,20 @@ record LevelRules(RoundInput round, ControlGroup control) {
                         .isEmpty();
     }
 
-    /** Senders take all their signals along, and a small one can be lost in the others' noise. */
-    private boolean hasOtherSignalMoved(Observation seen, Endpoint endpoint) {
-        return seen.scope().endpoints().stream()
-                .filter(other -> !other.equals(endpoint))
-                .filter(other -> other.name().component().equals(endpoint.name().component()))
-                .anyMatch(other -> {
-                    SeriesKey metric = SeriesKey.items(other.keys());
-                    return controlled(seen, metric, comparison(MIN_ITEMS_RISE))
-                            .filter(each ->
-                                    each.deviation().isFall() && each.grade() != Grade.UNCLEAR)
-                            .filter(each -> hasMoved(seen, other, metric, each.deviation()))
-                            .isPresent();
-                });
-    }
-
-    /** A restart closes connections, and a load balancer gives them to other hosts. */
-    private boolean hasMoved(Observation seen, Endpoint endpoint, SeriesKey metric, Deviation own) {
-        if (!endpoint.isShared() || endpoint.fate() != Fate.KEPT) {
-            return false;
-        }
-        double before = seen.before().series(metric).over(own.before()).mean();
-        double difference = seen.after().series(metric).over(own.after()).mean() - before;
-        AgentId self = seen.target().agent();
-        double others = control.othersSum(self, metric, own, own.before());
-        double total = difference + control.othersSum(self, metric, own, own.after()) - others;
-        // A new version can break a receiver whose settings stay, so the others must show the gain.
-        double tolerance =
-                seen.scope().kind() == ChangeScope.Kind.PROCESS
-                        ? 0
-                        : (others + before) * SUM_TOLERANCE;
-        return Math.abs(total) <= Math.max(Math.abs(difference) / 2, tolerance);
+    /** Where the fleet's sum cannot tell, only a listener that may be broken is asked about. */
+    private Symptom listener(Observation seen, Endpoint endpoint, Graded graded) {
+        Symptom symptom = volume(seen, endpoint, graded, false);
+        Deviation own = graded.deviation();
+        boolean mayBeBroken =
+                endpoint.fate() != Fate.KEPT
+                        || (seen.scope().kind() == ChangeScope.Kind.PROCESS && own.factor() == 0);
+        return switch (control.movement(seen, SeriesKey.items(endpoint.keys()), own)) {
+            case NONE -> symptom;
+            case UNKNOWN ->
+                    mayBeBroken ? symptom : symptom.graded(Grade.UNCLEAR, "senders may have moved");
+            case MOVED ->
+                    symptom.graded(Grade.ELSEWHERE, "the fleet's sum holds, so senders have moved");
+        };
     }
 
     /** Without a counted input, as behind some receivers, its items are compared as they are. */
@@ -211,12 +182,10 @@ record LevelRules(RoundInput round, ControlGroup control) {
                             round.now(),
                             Optional.empty()));
         }
-        // Another mix of sources changes the ratio too, but then the items do not follow it.
         return controlled(seen, metric, comparison)
                 .filter(each -> !isFromNewSource(seen, endpoint, metric, each.deviation()))
-                .map(each -> volume(seen, endpoint, each, hasInput))
-                .filter(each ->
-                        each.chart().filter(chart -> hasSameDirection(chart, plain)).isPresent());
+                .filter(each -> itemsFollow(seen, endpoint, each.deviation(), plain))
+                .map(each -> volume(seen, endpoint, each, hasInput));
     }
 
     /** The change sends it further sources, and it exports about as much as they all receive. */
@@ -228,10 +197,21 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 && seen.after().series(metric).over(own.after()).mean() <= MAX_OUTPUT_PER_INPUT;
     }
 
-    private static boolean hasSameDirection(Symptom.Chart chart, Comparison limits) {
-        return chart.factor() < 1
-                ? chart.after() < chart.before() * Math.sqrt(limits.minFactor())
-                : chart.after() > chart.before() * Math.sqrt(limits.maxFactor()) + MIN_ITEMS_RISE;
+    /**
+     * Another mix of sources changes the output per input too, but then the exported items do not
+     * follow it. A fleet-wide change of traffic must not hide that they do.
+     */
+    private boolean itemsFollow(
+            Observation seen, Endpoint endpoint, Deviation own, Comparison limits) {
+        SeriesKey items = SeriesKey.items(endpoint.keys());
+        Symptom.Chart chart = chart(seen, items, own);
+        double traffic = control.factor(seen, items, own).orElse(1.0);
+        return own.isFall()
+                ? chart.after()
+                        < chart.before() * Math.max(1, traffic) * Math.sqrt(limits.minFactor())
+                : chart.after()
+                        > chart.before() * Math.min(1, traffic) * Math.sqrt(limits.maxFactor())
+                                + MIN_ITEMS_RISE;
     }
 
     private Symptom volume(Observation seen, Endpoint endpoint, Graded graded, boolean isPerInput) {
@@ -303,52 +283,7 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 deviation.factor());
     }
 
-    private record Graded(Deviation deviation, Grade grade) {}
-
-    /** The control group can only explain a deviation; it never makes one. */
     private Optional<Graded> controlled(Observation seen, SeriesKey metric, Comparison comparison) {
-        Series before = seen.before().series(metric);
-        Series after = seen.after().series(metric);
-        Optional<Deviation> alone = comparison.compare(before, after, 1);
-        if (alone.isEmpty()) {
-            return Optional.empty();
-        }
-        Deviation own = alone.get();
-        Optional<Double> factor = control.factor(seen, metric, own);
-        if (metric.followsTraffic()
-                && (!before.covers(round.millis(2))
-                        || (factor.isEmpty() && !holdsWithoutControl(seen, metric, own)))) {
-            return Optional.of(new Graded(own, Grade.UNCLEAR));
-        }
-        double scale =
-                factor.map(each -> own.isFall() ? Math.min(1, each) : Math.max(1, each))
-                        .orElse(1.0);
-        return comparison
-                .compare(before, after, scale)
-                .filter(each -> each.isFall() == own.isFall())
-                .map(each ->
-                        new Graded(
-                                each,
-                                switch (each.certainty()) {
-                                    case CERTAIN -> Grade.PAUSE;
-                                    case TOO_SHORT -> Grade.SUSPECTED;
-                                    case WITHIN_VARIATION -> Grade.UNCLEAR;
-                                }));
-    }
-
-    /**
-     * Traffic that changed together with the configuration counts without a control group. Later on
-     * it may be the time of day, unless a changed component has none at all and others have some.
-     */
-    private boolean holdsWithoutControl(Observation seen, SeriesKey metric, Deviation own) {
-        if (seen.isFirstJudgement()
-                && own.after().from() - own.before().to() <= MAX_UNCONTROLLED.toMillis()) {
-            return true;
-        }
-        return own.factor() == 0
-                && metric.keys().stream()
-                        .flatMap(key -> seen.scope().endpoint(key).stream())
-                        .anyMatch(each -> each.fate() == Fate.CHANGED)
-                && control.mean(metric, own.after()).orElse(1.0) > 0;
+        return new ControlledComparison(round, control).of(seen, metric, comparison);
     }
 }

@@ -25,6 +25,9 @@ record LossRules(RoundInput round, ControlGroup control) {
     /** A loss that had stopped before the change, or was one report old, counts as at most this. */
     private static final double MAX_OCCASIONAL_LOSS = 0.25;
 
+    /** Intervals for which the next batch is awaited when the only one so far was lost. */
+    private static final int NEXT_BATCH = 5;
+
     /** Reports in which a queue must have grown. */
     private static final int GROWTH_STEPS = 3;
 
@@ -36,22 +39,26 @@ record LossRules(RoundInput round, ControlGroup control) {
     List<Symptom> of(Observation seen) {
         List<Symptom> symptoms = new ArrayList<>();
         for (ComponentSignal key : seen.after().endpoints()) {
-            problem(key, seen.after())
+            problem(key, seen.after(), 0)
                     .map(problem -> loss(seen, key, problem))
                     .or(() -> growth(seen, key))
                     .ifPresent(symptoms::add);
         }
-        symptoms.addAll(new FilterRule(round).of(seen));
         return symptoms;
     }
 
-    private Optional<DroppingRule.Problem> problem(ComponentSignal key, AgentSeries reports) {
+    /**
+     * @param explained a share of lost items that does not count, if it is above the policy's limit
+     */
+    private Optional<DroppingRule.Problem> problem(
+            ComponentSignal key, AgentSeries reports, double explained) {
         DataFlowRules rules = round.rules();
         int limit =
                 key.component().kind() == FlowComponentKind.RECEIVER
                         ? rules.maxRefusedPercent()
                         : rules.maxFailedPercent();
-        return DroppingRule.problem(key, reports.samples(), Math.nextUp(limit / 100.0))
+        return DroppingRule.problem(
+                        key, reports.samples(), Math.nextUp(Math.max(limit / 100.0, explained)))
                 .filter(each ->
                         each.reason() != Dropping.Reason.QUEUE_STALLED
                                 || rules.failOnStalledQueue());
@@ -68,7 +75,8 @@ record LossRules(RoundInput round, ControlGroup control) {
                         key,
                         problem,
                         new Symptom.Chart(metric, 100 * earlier, 100 * problem.share(), 1));
-        if (problem.share() <= Math.min(2 * earlier, earlier + MAX_EXPLAINED_INCREASE)) {
+        double explained = Math.min(2 * earlier, earlier + MAX_EXPLAINED_INCREASE);
+        if (problem.share() <= explained) {
             return fault.graded(Grade.BEFORE, "it did so before the change");
         }
         if (seen.baseline().isEmpty() && seen.scope().kind() == ChangeScope.Kind.TELEMETRY) {
@@ -92,9 +100,13 @@ record LossRules(RoundInput round, ControlGroup control) {
                                         own / PEER_MARGIN));
         // A rare source may lose its only batch: then there is no second report to wait for.
         boolean isCertain =
-                problem.isConfirmed()
+                problem(key, seen.after(), explained)
+                                .filter(DroppingRule.Problem::isConfirmed)
+                                .isPresent()
                         || (!seen.after().hasDelivered(keys)
-                                && !round.now().isBefore(problem.until().plus(round.intervals(2))));
+                                && !round.now()
+                                        .isBefore(
+                                                problem.until().plus(round.intervals(NEXT_BATCH))));
         return isCertain || shared == ControlGroup.Shared.UNCHANGED
                 ? ControlGroup.graded(fault, shared)
                 : fault.graded(Grade.SUSPECTED, "");
@@ -130,7 +142,8 @@ record LossRules(RoundInput round, ControlGroup control) {
         double most = 0;
         for (ComponentSignal key : metric.keys()) {
             Optional<DroppingRule.Problem> earlier =
-                    DroppingRule.problem(key, seen.before().samples(), Double.MIN_VALUE)
+                    DroppingRule.problem(
+                                    key, seen.before().samplesWithTraffic(key), Double.MIN_VALUE)
                             // One request in flight is no stall.
                             .filter(each ->
                                     each.isConfirmed()

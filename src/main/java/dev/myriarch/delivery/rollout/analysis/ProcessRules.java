@@ -41,7 +41,12 @@ record ProcessRules(RoundInput round, ControlGroup control) {
         List<Instant> restarts =
                 restarts(seen.history(), round.now().minus(round.intervals(MEMORY)));
         if (restarts.size() < MIN_RESTARTS) {
-            return Optional.empty();
+            return restarts.stream()
+                    .filter(each -> mayRepeat(seen, each))
+                    .findFirst()
+                    .map(each ->
+                            crash("the collector has restarted with the change", each)
+                                    .graded(Grade.SUSPECTED, ""));
         }
         Instant since = restarts.getFirst();
         Symptom fault =
@@ -65,6 +70,12 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                                                 .map(samples ->
                                                         restarts(samples, from).size()
                                                                 >= MIN_RESTARTS))));
+    }
+
+    /** Whether a next process could not have reported yet if the first crash repeats. */
+    private boolean mayRepeat(Observation seen, Instant restart) {
+        Duration lifetime = Duration.between(seen.target().verifiedAt(), restart);
+        return !isOverdue(restart.plus(lifetime), 2);
     }
 
     private static Symptom crash(String text, Instant since) {

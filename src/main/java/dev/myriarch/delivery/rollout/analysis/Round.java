@@ -181,7 +181,11 @@ final class Round {
                                 logs.getOrDefault(each.agent(), List.of())));
             }
         }
-        return new ControlGroup(control, peers, input.intervals(1));
+        long waiting = targets.stream().filter(AnalyzedTarget::isWaiting).count();
+        return new ControlGroup(
+                ControlGroup.Sample.of(control, unchanged.size(), waiting),
+                ControlGroup.Sample.of(peers, others.size(), changed.size()),
+                input.intervals(1));
     }
 
     private Instant logsSince() {

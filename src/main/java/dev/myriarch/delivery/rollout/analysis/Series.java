@@ -113,6 +113,17 @@ record Series(List<Point> points) {
         return high < 0 ? new Range(mean(), mean()) : new Range(low, high);
     }
 
+    /** The milliseconds of the longest run of points that are not above a level. */
+    long longestAtMost(double level) {
+        long longest = 0;
+        long run = 0;
+        for (Point point : points) {
+            run = point.value() <= level ? run + point.span() : 0;
+            longest = Math.max(longest, run);
+        }
+        return longest;
+    }
+
     /** The parts of the points that lie in a period. */
     Series over(Period period) {
         List<Point> parts = new ArrayList<>();

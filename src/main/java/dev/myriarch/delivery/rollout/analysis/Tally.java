@@ -76,9 +76,7 @@ final class Tally {
                     .forEach(part ->
                             misses.merge(Provers.key(cohort.change(), part), 1, Integer::sum));
         }
-        if (judgement.result() == CheckResult.INCONCLUSIVE) {
-            reasons.putIfAbsent(cohort.change(), judgement.summary().text());
-        }
+        judgement.doubt().ifPresent(each -> reasons.putIfAbsent(cohort.change(), each));
     }
 
     /**
@@ -167,7 +165,7 @@ final class Tally {
         return misses.getOrDefault(part, 0);
     }
 
-    /** Why an agent with this change proved nothing. */
+    /** Why an agent with this change has not proven it. */
     Optional<String> reason(String change) {
         return Optional.ofNullable(reasons.get(change));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.analysis.Comparison.Certainty;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Properties of the comparison, on random series with fixed seeds. */
@@ -46,6 +46,32 @@ final class ComparisonTest {
     }
 
     @Test
+    void theTimeBetweenTwoScrapesIsNoCertainFallButAMissingScrapeIs() {
+        for (int phase = 0; phase < 4; phase++) {
+            double[] latest = new double[4];
+            latest[phase] = 400;
+            // Merged samples hide that a scrape comes only in every fourth report.
+            Series before = rates(100, 100, 100, 100, latest[0], latest[1], latest[2], latest[3]);
+
+            assertThat(isCertain(before, rates(400, 0, 0, 0))).as("phase %d", phase).isFalse();
+        }
+        assertThat(isCertain(rates(100, 100, 100, 100, 0, 200, 0, 200), rates(0, 0, 0))).isTrue();
+    }
+
+    @Test
+    void theUsualLevelAfterABurstIsNoDeviation() {
+        Series before = rates(10, 10, 10, 10, 10, 10, 200, 200, 10, 10);
+
+        assertThat(DEFAULT.compare(before, rates(11, 10, 11), 1)).isEmpty();
+    }
+
+    @Test
+    void aBurstOfFiveReportsIsNoCertainRise() {
+        assertThat(isCertain(rates(10, 10, 10, 10), rates(10, 10, 10, 90, 90, 90, 90, 90)))
+                .isFalse();
+    }
+
+    @Test
     void limitsOfZeroAllowEverything() {
         Comparison unlimited = new Comparison(INTERVAL, 0, 0, 0);
         forEachSeed(random ->
@@ -69,16 +95,20 @@ final class ComparisonTest {
         }
     }
 
-    /** Five to twenty reports with rates in this range. */
-    private static Series series(SplittableRandom random, double low, double high) {
+    private static Series rates(double... rates) {
         return new Series(
-                LongStream.range(0, random.nextInt(5, 21))
+                IntStream.range(0, rates.length)
                         .mapToObj(index ->
                                 new Series.Point(
                                         index * INTERVAL,
                                         (index + 1) * INTERVAL,
-                                        random.nextDouble(low, high) * 30,
+                                        rates[index] * 30,
                                         30))
                         .toList());
+    }
+
+    /** Seven to twenty reports with rates in this range. */
+    private static Series series(SplittableRandom random, double low, double high) {
+        return rates(random.doubles(random.nextInt(7, 21), low, high).toArray());
     }
 }

@@ -47,6 +47,10 @@ final class AccuracyBenchmark {
         print(
                 "With regressions: %s faults stopped or reported",
                 share(stopped + all.reported().count(), all.faults().count()));
+        Scores missed = all.faults().where(each -> each.end() == End.COMPLETED);
+        print(
+                "Missed: %s completed with unproven parts",
+                share(missed.where(each -> !each.unproven().isEmpty()).count(), missed.count()));
         print("Precision: %s stops were for a planted fault", share(stopped, all.paused().count()));
         print(
                 "False alarms: %s harmless changes paused",

@@ -227,7 +227,7 @@ final class CollectorProcess {
             boolean isSlow =
                     has(ChangeKind.SLOWER_BACKEND)
                             && key.component().id().equals(scenario.change().exporter());
-            boolean isBusy = lastItems > 20 && queue.figures(0).sent() > 0;
+            boolean isBusy = queue.lastSent() > 20;
             counts.put(
                     key,
                     queue.figures(

@@ -14,6 +14,7 @@ final class ExportQueue {
     private double sent;
     private double failed;
     private double refused;
+    private double lastSent;
 
     /** Items that do not fit are refused. */
     void offer(double count, double seconds, boolean isOneBatch) {
@@ -31,6 +32,7 @@ final class ExportQueue {
      */
     void send(double limit, double lostShare, Draws draws) {
         double count = Math.min(items, limit);
+        lastSent = count;
         if (count > 0) {
             double lost = draws.share(count, lostShare);
             requests *= 1 - count / items;
@@ -38,6 +40,11 @@ final class ExportQueue {
             sent += count - lost;
             failed += lost;
         }
+    }
+
+    /** The items of the latest step; only an exporter with items has requests in flight. */
+    double lastSent() {
+        return lastSent;
     }
 
     ComponentFigures figures(int inFlight) {

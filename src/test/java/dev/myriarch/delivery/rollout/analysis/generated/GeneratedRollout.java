@@ -52,7 +52,8 @@ final class GeneratedRollout {
             Optional<CheckFinding> finding,
             double seconds,
             int wave,
-            List<WaveTime> waves) {
+            List<WaveTime> waves,
+            List<String> unproven) {
         /** Whether the finding is about the planted fault. */
         boolean isFound() {
             return finding.filter(each -> isAboutFault(scenario.change(), each, seconds))
@@ -156,6 +157,6 @@ final class GeneratedRollout {
     }
 
     private Result result(End end) {
-        return new Result(scenario, end, finding(), now, wave, waves);
+        return new Result(scenario, end, finding(), now, wave, waves, analysis.unproven());
     }
 }

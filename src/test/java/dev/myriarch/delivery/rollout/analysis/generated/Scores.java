@@ -13,6 +13,7 @@ record Scores(List<Result> results) {
     static Scores of(long firstSeed, int rollouts, Duration watch) {
         return new Scores(
                 LongStream.range(firstSeed, firstSeed + rollouts)
+                        .parallel()
                         .mapToObj(seed -> new GeneratedRollout(Scenario.of(seed)).run(watch))
                         .toList());
     }

@@ -1,0 +1,69 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.analysis.ChangeScope.Fate;
+import dev.myriarch.delivery.rollout.analysis.Comparison.Deviation;
+import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Applies a {@link Comparison} to a series of one agent, scaled by what the control group did in
+ * the same periods. Pure.
+ */
+record ControlledComparison(RoundInput round, ControlGroup control) {
+    /** Without a control group, traffic is compared only with a baseline of at most this age. */
+    private static final Duration MAX_UNCONTROLLED = Duration.ofMinutes(15);
+
+    record Graded(Deviation deviation, Grade grade) {}
+
+    /** The control group can only explain a deviation; it never makes one. */
+    Optional<Graded> of(Observation seen, SeriesKey metric, Comparison comparison) {
+        Series before = seen.before().series(metric);
+        Series after = seen.after().series(metric);
+        Optional<Deviation> alone = comparison.compare(before, after, 1);
+        if (alone.isEmpty()) {
+            return Optional.empty();
+        }
+        Deviation own = alone.get();
+        Optional<Double> factor = control.factor(seen, metric, own);
+        if (metric.followsTraffic()
+                && (!before.covers(round.millis(2))
+                        || (factor.isEmpty() && !holdsWithoutControl(seen, metric, own)))) {
+            return Optional.of(new Graded(own, Grade.UNCLEAR));
+        }
+        double scale =
+                factor.map(each -> own.isFall() ? Math.min(1, each) : Math.max(1, each))
+                        .orElse(1.0);
+        if (scale == 0) {
+            // An idle control group explains the fall, and does not show that the agent works.
+            return Optional.of(new Graded(own, Grade.UNCLEAR));
+        }
+        return comparison
+                .compare(before, after, scale)
+                .filter(each -> each.isFall() == own.isFall())
+                .map(each ->
+                        new Graded(
+                                each,
+                                switch (each.certainty()) {
+                                    case CERTAIN -> Grade.PAUSE;
+                                    case TOO_SHORT -> Grade.SUSPECTED;
+                                    case WITHIN_VARIATION -> Grade.UNCLEAR;
+                                }));
+    }
+
+    /**
+     * Traffic that changed together with the configuration counts without a control group. Later on
+     * it may be the time of day, unless a changed component has none at all and others have some.
+     */
+    private boolean holdsWithoutControl(Observation seen, SeriesKey metric, Deviation own) {
+        if (seen.isFirstJudgement()
+                && own.after().from() - own.before().to() <= MAX_UNCONTROLLED.toMillis()) {
+            return true;
+        }
+        return own.factor() == 0
+                && metric.keys().stream()
+                        .flatMap(key -> seen.scope().endpoint(key).stream())
+                        .anyMatch(each -> each.fate() == Fate.CHANGED)
+                && control.mean(metric, own.after()).orElse(1.0) > 0;
+    }
+}

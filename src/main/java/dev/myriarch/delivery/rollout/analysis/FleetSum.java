@@ -1,0 +1,77 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.analysis.Comparison.Deviation;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+
+/**
+ * The items that all agents of a fleet receive. A restart closes connections, and a load balancer
+ * gives them to other hosts, so only this sum shows whether a listener's items are lost. Pure.
+ *
+ * @param agents how many are summed
+ * @param change items a second, from the period before to the period after
+ * @param noise the largest change that the sum has without a cause
+ */
+record FleetSum(int agents, double change, double noise) {
+    /** Periods before the change from which the noise is estimated. */
+    private static final int PERIODS = 6;
+
+    /** So few periods, of merged samples, show only a part of the sum's range. */
+    private static final double MARGIN = 1.5;
+
+    enum Movement {
+        /** The sum changes with the agent. */
+        NONE,
+        /** The sum varies by more than the agent's deviation. */
+        UNKNOWN,
+        /** The sum holds. */
+        MOVED
+    }
+
+    /** Only agents count that have reported in both periods of the deviation. */
+    static FleetSum of(List<ControlGroup.Sample> fleet, SeriesKey metric, Deviation own) {
+        long length = own.after().to() - own.after().from();
+        List<Series.Period> periods = new ArrayList<>();
+        for (long end = own.before().to(); periods.size() < PERIODS; end -= length) {
+            periods.add(new Series.Period(end - length, end));
+        }
+        double[] earlier = new double[PERIODS];
+        int agents = 0;
+        double change = 0;
+        for (ControlGroup.Sample sample : fleet) {
+            for (ControlGroup.Peer peer : sample.peers()) {
+                Series series = peer.all().series(metric);
+                Series before = series.over(own.before());
+                Series after = series.within(own.after());
+                if (before.isEmpty() || after.isEmpty()) {
+                    continue;
+                }
+                agents++;
+                change += sample.weight() * (after.mean() - before.mean());
+                for (int index = 0; index < PERIODS; index++) {
+                    Series part = series.over(periods.get(index));
+                    earlier[index] += sample.weight() * (part.isEmpty() ? before : part).mean();
+                }
+            }
+        }
+        DoubleSummaryStatistics range = Arrays.stream(earlier).summaryStatistics();
+        double counting = Math.sqrt(range.getAverage() * 1000 / (double) length);
+        return new FleetSum(agents, change, MARGIN * (range.getMax() - range.getMin() + counting));
+    }
+
+    Movement movement(Observation seen, SeriesKey metric, Deviation own) {
+        double difference =
+                seen.after().series(metric).over(own.after()).mean()
+                        - seen.before().series(metric).over(own.before()).mean();
+        double size = Math.abs(difference);
+        double along = change * Math.signum(difference);
+        if (agents < 2 || along > Math.max(size / 2, noise)) {
+            return Movement.NONE;
+        }
+        return Math.abs(along) <= size / 2 && along + noise < size
+                ? Movement.MOVED
+                : Movement.UNKNOWN;
+    }
+}
