@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.TargetResults.Judged;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckFinding.Severity;
@@ -8,7 +8,6 @@ import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.StartPermit;
 import dev.myriarch.delivery.rollout.check.Subject;
-import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /**
  * One round of the analysis: judges the changed agents page by page, and sums up. Confined to it.
@@ -57,21 +55,13 @@ final class Round {
     private final List<Judged> candidates = new ArrayList<>();
     private final Set<String> proven;
     private final Set<String> undecided = new HashSet<>();
+    private final TargetResults targetResults;
     private Settled settled;
     private Instant nextBakeEnd = Instant.MAX;
     private boolean hasMore;
 
     /** The agents that have passed and show nothing, and their sum. */
     record Settled(Instant at, Set<AgentId> agents, Tally tally) {}
-
-    /** An agent whose result may be news; it depends on which findings the round raises. */
-    private record Judged(
-            AnalyzedTarget target,
-            String change,
-            Judgement judgement,
-            boolean deviates,
-            boolean hasGoneSilent,
-            FlowSummary summary) {}
 
     Round(
             RoundInput input,
@@ -88,6 +78,7 @@ final class Round {
                         .toList();
         firstWave = targets.stream().mapToInt(AnalyzedTarget::wave).min().orElse(0);
         proven = new HashSet<>(input.previous().proven());
+        targetResults = new TargetResults(input, firstWave, proven, undecided);
         recovery = new Recovery(input, targets);
         settled = new Settled(input.now(), new HashSet<>(), new Tally());
     }
@@ -104,7 +95,7 @@ final class Round {
         List<AnalyzedTarget> due =
                 changed.stream().filter(each -> !settled.agents().contains(each.agent())).toList();
         if (!due.isEmpty()) {
-            ControlGroup control = controlGroup();
+            ControlGroup control = ControlGroups.load(input, source, targets, changed);
             due.stream().gather(Gatherers.windowFixed(PAGE)).forEach(page -> judge(page, control));
         }
         addUnjudged();
@@ -118,7 +109,7 @@ final class Round {
         if (input.isWatch()) {
             return new RoundResult(input.previous().with(findings), Map.of(), List.of());
         }
-        List<TargetFlow> results = results(findings);
+        List<TargetFlow> results = targetResults.results(candidates, findings);
         Provers provers = new Provers(input, source, changes, tally, proven, undecided);
         provers.withdrawUnbacked(targets);
         List<Provers.Unproven> unproven = provers.unproven(targets);
@@ -142,61 +133,11 @@ final class Round {
                 results);
     }
 
-    private ControlGroup controlGroup() {
-        List<AgentId> unchanged = source.unchanged();
-        List<AnalyzedTarget> others =
-                changed.stream()
-                        .sorted(Comparator.comparing(AnalyzedTarget::startedAt))
-                        .limit(AnalysisSource.MAX_PEERS)
-                        .toList();
-        List<AgentId> all =
-                Stream.concat(unchanged.stream(), others.stream().map(AnalyzedTarget::agent))
-                        .toList();
-        Map<AgentId, AgentFlow> flows = source.flows(all);
-        Map<AgentId, List<CollectorLogEntry>> logs = source.logs(all, logsSince());
-        List<ControlGroup.Peer> control = new ArrayList<>();
-        for (AgentId agent : unchanged) {
-            AgentFlow flow = flows.get(agent);
-            if (flow != null) {
-                AgentSeries reports = new AgentSeries(flow.samples());
-                control.add(
-                        new ControlGroup.Peer(
-                                agent,
-                                reports,
-                                reports,
-                                false,
-                                logs.getOrDefault(agent, List.of())));
-            }
-        }
-        List<ControlGroup.Peer> peers = new ArrayList<>();
-        for (AnalyzedTarget each : others) {
-            AgentFlow flow = flows.get(each.agent());
-            if (flow != null) {
-                peers.add(
-                        new ControlGroup.Peer(
-                                each.agent(),
-                                new AgentSeries(flow.samples()),
-                                new AgentSeries(Observation.withChange(each, flow)),
-                                each.status() == TargetStatus.SUCCEEDED,
-                                logs.getOrDefault(each.agent(), List.of())));
-            }
-        }
-        long waiting = targets.stream().filter(AnalyzedTarget::isWaiting).count();
-        return new ControlGroup(
-                ControlGroup.Sample.of(control, unchanged.size(), waiting),
-                ControlGroup.Sample.of(peers, others.size(), changed.size()),
-                input.intervals(1));
-    }
-
-    private Instant logsSince() {
-        return input.now().minus(input.intervals(Comparison.WINDOW));
-    }
-
     private void judge(List<AnalyzedTarget> page, ControlGroup control) {
         List<AgentId> agents = page.stream().map(AnalyzedTarget::agent).toList();
         Map<AgentId, FlowBaseline> baselines = source.baselines(agents);
         Map<AgentId, AgentFlow> flows = source.flows(agents);
-        Map<AgentId, List<CollectorLogEntry>> logs = source.logs(agents, logsSince());
+        Map<AgentId, List<CollectorLogEntry>> logs = source.logs(agents, input.logsSince());
         Judge judge = new Judge(input, control);
         for (AnalyzedTarget target : page) {
             DistinctChanges.Distinct change = changes.of(target.configs());
@@ -232,7 +173,7 @@ final class Round {
                         !certain.isEmpty(),
                         judgement.hasGoneSilent(seen),
                         summary);
-        boolean isNews = !input.isWatch() && isNews(judged);
+        boolean isNews = !input.isWatch() && targetResults.isNews(judged);
         if (isNews && candidates.size() >= MAX_RESULTS) {
             hasMore = true;
         }
@@ -282,8 +223,8 @@ final class Round {
         } else if (seen.isFirstJudgement()) {
             undecided.add(change);
         }
-        if (!isBaked(target)) {
-            nextBakeEnd = Collections.min(List.of(nextBakeEnd, bakeEnd(target)));
+        if (!targetResults.isBaked(target)) {
+            nextBakeEnd = Collections.min(List.of(nextBakeEnd, targetResults.bakeEnd(target)));
         }
     }
 
@@ -297,31 +238,6 @@ final class Round {
                         0,
                         symptom.chart().map(chart -> Findings.figures(seen, chart)));
         return input.previous().findings().stream().anyMatch(each -> each.covers(own));
-    }
-
-    /** Whether the judgement may change the target, its stored result, or what is proven. */
-    private boolean isNews(Judged judged) {
-        AnalyzedTarget target = judged.target();
-        Judgement judgement = judged.judgement();
-        if (judgement.result() == CheckResult.FAILED || judgement.result() == CheckResult.PENDING) {
-            return judgement.result() == CheckResult.FAILED;
-        }
-        TargetFlow.Verdict verdict = verdict(judged, input.previous().pausing());
-        boolean isStored = target.outcome().equals(Optional.of(verdict.outcome()));
-        if (verdict == TargetFlow.Verdict.SUSPECT) {
-            return !isStored;
-        }
-        boolean provesMore = proves(target) && !proven.containsAll(proofs(judged));
-        return provesMore
-                || (isBaked(target) && (target.status() == TargetStatus.VERIFYING || !isStored));
-    }
-
-    /**
-     * The policy has chosen the first wave to take the risk, so it does not wait a second bake
-     * time.
-     */
-    private boolean proves(AnalyzedTarget target) {
-        return isBaked(target) || target.wave() == firstWave;
     }
 
     private Severity severity(Symptom symptom) {
@@ -392,72 +308,6 @@ final class Round {
             }
         }
         return all;
-    }
-
-    /** Also notes what the agents have proven that no open finding is about. */
-    private List<TargetFlow> results(List<CheckFinding> findings) {
-        List<CheckFinding> open = findings.stream().filter(CheckFinding::pauses).toList();
-        List<TargetFlow> results = new ArrayList<>();
-        for (Judged each : candidates) {
-            AnalyzedTarget target = each.target();
-            TargetFlow.Verdict verdict = verdict(each, open);
-            boolean isClean =
-                    verdict == TargetFlow.Verdict.PASS || verdict == TargetFlow.Verdict.UNPROVEN;
-            if (isClean && proves(target)) {
-                proven.addAll(proofs(each));
-            } else {
-                undecided.add(each.change());
-            }
-            if (!isClean || isBaked(target)) {
-                results.add(
-                        new TargetFlow(
-                                target.agent(), target.state().attempt(), verdict, each.summary()));
-            }
-        }
-        return results;
-    }
-
-    private List<String> proofs(Judged judged) {
-        if (judged.hasGoneSilent()) {
-            return List.of();
-        }
-        Stream<String> parts =
-                proven.size() < Provers.MAX_PROVEN
-                        ? judged.judgement().shown().stream()
-                        : Stream.empty();
-        return Stream.concat(Stream.of(Provers.TRIED), parts)
-                .map(part -> Provers.key(judged.change(), part))
-                .toList();
-    }
-
-    private static TargetFlow.Verdict verdict(Judged judged, List<CheckFinding> open) {
-        Judgement judgement = judged.judgement();
-        if (judgement.result() == CheckResult.FAILED) {
-            return TargetFlow.Verdict.FAIL;
-        }
-        for (CheckFinding finding : open) {
-            Subject subject = Tally.family(finding.subject());
-            if (subject.code() == FindingCode.SENDERS_FAILING
-                    || judgement.symptoms().stream()
-                            .anyMatch(each -> Tally.family(each.subject()).equals(subject))) {
-                return TargetFlow.Verdict.SUSPECT;
-            }
-        }
-        // An agent that has passed stays so when its traffic ends. One that deviates has not
-        // passed,
-        // even if too few others do for a finding.
-        return (judgement.result() == CheckResult.PASSED && !judged.deviates())
-                        || judged.target().outcome().equals(Optional.of(Outcome.PASSED))
-                ? TargetFlow.Verdict.PASS
-                : TargetFlow.Verdict.UNPROVEN;
-    }
-
-    private boolean isBaked(AnalyzedTarget target) {
-        return target.status() == TargetStatus.SUCCEEDED || !input.now().isBefore(bakeEnd(target));
-    }
-
-    private Instant bakeEnd(AnalyzedTarget target) {
-        return target.verifiedAt().plus(input.settings().bakeTime());
     }
 
     /** In a large fleet some agent is always suspected, so that holds a wave only for a while. */

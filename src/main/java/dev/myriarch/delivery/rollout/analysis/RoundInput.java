@@ -47,6 +47,11 @@ public record RoundInput(
         return !isWatch() && discardedAt.isAfter(now.minus(intervals(Judge.EVIDENCE - 1)));
     }
 
+    /** Warnings that were last logged earlier are not read. */
+    Instant logsSince() {
+        return now.minus(intervals(Comparison.WINDOW));
+    }
+
     boolean isWatch() {
         return settings.mode() == Mode.WATCH;
     }

@@ -1,0 +1,125 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
+import dev.myriarch.delivery.rollout.flow.FlowSummary;
+import dev.myriarch.delivery.rollout.flow.TargetFlow;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Turns judgements into the results that are stored for targets, and into proofs of a change.
+ * Confined to one round.
+ *
+ * @param proven {@link Provers#key}s; {@link #results} adds to them
+ * @param undecided changes with a started target that has no judgement that counts yet; {@link
+ *     #results} adds to them
+ */
+record TargetResults(RoundInput input, int firstWave, Set<String> proven, Set<String> undecided) {
+    /** An agent whose result may be news; it depends on which findings the round raises. */
+    record Judged(
+            AnalyzedTarget target,
+            String change,
+            Judgement judgement,
+            boolean deviates,
+            boolean hasGoneSilent,
+            FlowSummary summary) {}
+
+    /** Whether the judgement may change the target, its stored result, or what is proven. */
+    boolean isNews(Judged judged) {
+        AnalyzedTarget target = judged.target();
+        Judgement judgement = judged.judgement();
+        if (judgement.result() == CheckResult.FAILED || judgement.result() == CheckResult.PENDING) {
+            return judgement.result() == CheckResult.FAILED;
+        }
+        TargetFlow.Verdict verdict = verdict(judged, input.previous().pausing());
+        boolean isStored = target.outcome().equals(Optional.of(verdict.outcome()));
+        if (verdict == TargetFlow.Verdict.SUSPECT) {
+            return !isStored;
+        }
+        boolean provesMore = proves(target) && !proven.containsAll(proofs(judged));
+        return provesMore
+                || (isBaked(target) && (target.status() == TargetStatus.VERIFYING || !isStored));
+    }
+
+    /**
+     * The policy has chosen the first wave to take the risk, so it does not wait a second bake
+     * time.
+     */
+    private boolean proves(AnalyzedTarget target) {
+        return isBaked(target) || target.wave() == firstWave;
+    }
+
+    /** Also notes what the agents have proven that no open finding is about. */
+    List<TargetFlow> results(List<Judged> candidates, List<CheckFinding> findings) {
+        List<CheckFinding> open = findings.stream().filter(CheckFinding::pauses).toList();
+        List<TargetFlow> results = new ArrayList<>();
+        for (Judged each : candidates) {
+            AnalyzedTarget target = each.target();
+            TargetFlow.Verdict verdict = verdict(each, open);
+            boolean isClean =
+                    verdict == TargetFlow.Verdict.PASS || verdict == TargetFlow.Verdict.UNPROVEN;
+            if (isClean && proves(target)) {
+                proven.addAll(proofs(each));
+            } else {
+                undecided.add(each.change());
+            }
+            if (!isClean || isBaked(target)) {
+                results.add(
+                        new TargetFlow(
+                                target.agent(), target.state().attempt(), verdict, each.summary()));
+            }
+        }
+        return results;
+    }
+
+    private List<String> proofs(Judged judged) {
+        if (judged.hasGoneSilent()) {
+            return List.of();
+        }
+        Stream<String> parts =
+                proven.size() < Provers.MAX_PROVEN
+                        ? judged.judgement().shown().stream()
+                        : Stream.empty();
+        return Stream.concat(Stream.of(Provers.TRIED), parts)
+                .map(part -> Provers.key(judged.change(), part))
+                .toList();
+    }
+
+    private static TargetFlow.Verdict verdict(Judged judged, List<CheckFinding> open) {
+        Judgement judgement = judged.judgement();
+        if (judgement.result() == CheckResult.FAILED) {
+            return TargetFlow.Verdict.FAIL;
+        }
+        for (CheckFinding finding : open) {
+            Subject subject = Tally.family(finding.subject());
+            if (subject.code() == FindingCode.SENDERS_FAILING
+                    || judgement.symptoms().stream()
+                            .anyMatch(each -> Tally.family(each.subject()).equals(subject))) {
+                return TargetFlow.Verdict.SUSPECT;
+            }
+        }
+        // An agent that has passed stays so when its traffic ends. One that deviates has not
+        // passed, even if too few others do for a finding.
+        return (judgement.result() == CheckResult.PASSED && !judged.deviates())
+                        || judged.target().outcome().equals(Optional.of(Outcome.PASSED))
+                ? TargetFlow.Verdict.PASS
+                : TargetFlow.Verdict.UNPROVEN;
+    }
+
+    boolean isBaked(AnalyzedTarget target) {
+        return target.status() == TargetStatus.SUCCEEDED || !input.now().isBefore(bakeEnd(target));
+    }
+
+    Instant bakeEnd(AnalyzedTarget target) {
+        return target.verifiedAt().plus(input.settings().bakeTime());
+    }
+}
