@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
+import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.lib.base.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -133,9 +134,7 @@ final class Findings {
                                 first.fleet(),
                                 dropping,
                                 first.exporter().component().id(),
-                                first.error().isEmpty()
-                                        ? ""
-                                        : ": " + ExportErrors.cause(first.error()));
+                                first.error().isEmpty() ? "" : ": " + ErrorCause.of(first.error()));
         return new CheckFinding(
                 subject(first),
                 severity,

@@ -5,6 +5,7 @@ import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.ComponentError;
 import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
@@ -83,7 +84,7 @@ record Observation(
         return Stream.concat(Stream.ofNullable(errors.get(component)), downstream)
                 .filter(each -> !each.at().isBefore(target.startedAt()))
                 .findFirst()
-                .map(each -> ExportErrors.cause(each.message()))
+                .map(each -> ErrorCause.of(each.message()))
                 .orElse("");
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Gatherers;
 
 /**
  * Ticks a large version rollout page by page: first the targets in progress, then the queued ones
@@ -113,11 +114,9 @@ public final class PagedTargetScan {
     }
 
     private boolean inParts(TargetScanPass pass, List<AgentId> agents, BooleanSupplier isWanted) {
-        for (int from = 0; from < agents.size() && isWanted.getAsBoolean(); from += size) {
-            if (!pass.decide(agents.subList(from, Math.min(from + size, agents.size())))) {
-                return false;
-            }
-        }
-        return true;
+        return agents.stream()
+                .gather(Gatherers.windowFixed(size))
+                .takeWhile(_ -> isWanted.getAsBoolean())
+                .allMatch(pass::decide);
     }
 }

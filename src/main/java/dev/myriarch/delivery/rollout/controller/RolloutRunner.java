@@ -541,13 +541,10 @@ public final class RolloutRunner {
 
     private void run(Effect effect) {
         switch (effect) {
-            case Effect.PushConfig(List<AgentId> agents) -> {
-                for (int from = 0; from < agents.size(); from += CHUNK) {
-                    bus.publish(
-                            new BusEvent.DesiredStateChanged(
-                                    agents.subList(from, Math.min(from + CHUNK, agents.size()))));
-                }
-            }
+            case Effect.PushConfig(List<AgentId> agents) ->
+                    agents.stream()
+                            .gather(Gatherers.windowFixed(CHUNK))
+                            .forEach(chunk -> bus.publish(new BusEvent.DesiredStateChanged(chunk)));
             case Effect.Notify notice -> dispatcher.tell(notice);
             case Effect.StartUpdates updates -> dispatcher.start(updates);
             case Effect.CancelUpdates updates -> dispatcher.cancel(updates);
