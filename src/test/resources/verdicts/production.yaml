@@ -83,7 +83,8 @@ bad:
 
   # The bench kills the canary's collector, as the kernel does when it runs out of memory.
   crash-after-bake-time:
-    shows: restarted
+    shows: crash_loop
+    needsHealth: true
     reach: 2
     hosts: [{scale: 1}, {scale: 0.5}, {scale: 2.5}, {scale: 1.5}]
     events: [passed+1 kill-canary, passed+11 kill-canary, passed+21 kill-canary, passed+31 kill-canary, passed+41 kill-canary]

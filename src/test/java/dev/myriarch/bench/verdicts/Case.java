@@ -83,7 +83,7 @@ record Case(Group group, String name, Value fields) {
     }
 
     boolean isRecorded() {
-        return group == Group.GOOD || group == Group.BAD;
+        return (group == Group.GOOD || group == Group.BAD) && !has("needsHealth");
     }
 
     boolean has(String field) {

@@ -169,7 +169,10 @@ final class CaseRun {
         rollout.map(api::details)
                 .ifPresent(each -> {
                     for (Value finding : each.at("analysis").at("findings").elementsOrEmpty()) {
-                        reasons.add(Case.text(finding.at("text")));
+                        reasons.add(
+                                Case.text(finding.at("code"))
+                                        + " "
+                                        + Case.text(finding.at("text")));
                     }
                     if (reasons.isEmpty()) {
                         api.firstPause(each).ifPresent(reasons::add);

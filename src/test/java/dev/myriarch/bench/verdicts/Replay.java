@@ -8,7 +8,6 @@ import dev.myriarch.delivery.rollout.analysis.Configs;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
 import dev.myriarch.delivery.rollout.analysis.RoundResult;
 import dev.myriarch.delivery.rollout.check.Analysis;
-import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.fleet.dataflow.otlp.ReportDecoder;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.platform.domain.AgentId;
@@ -16,12 +15,11 @@ import dev.myriarch.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -38,7 +36,7 @@ final class Replay {
     private final ReplayedFleet fleet;
     private final ReportDecoder decoder;
     private final Queue<CaseRecording.Report> reports;
-    private final Set<AgentId> released = new HashSet<>();
+    private long released;
     private int wave = -1;
     private boolean isCompleted;
 
@@ -75,9 +73,12 @@ final class Replay {
         }
         return new Verdict(
                 isCompleted,
-                released.size(),
+                Math.toIntExact(released),
                 analysis.findings().stream()
-                        .map(CheckFinding::text)
+                        .map(each ->
+                                each.subject().code().name().toLowerCase(Locale.ROOT)
+                                        + " "
+                                        + each.text())
                         .collect(Collectors.joining("; ")));
     }
 
@@ -126,9 +127,17 @@ final class Replay {
                 analyzer.run(
                         new RoundInput(settings, previous, wave, Instant.EPOCH, clock.instant()));
         result.targets().forEach(fleet::apply);
-        fleet.targets().stream()
-                .filter(each -> result.analysis().release().allows(each.agent(), each.wave()))
-                .forEach(each -> released.add(each.agent()));
+        // A trial host that the recording does not start gives its permit to another one.
+        released =
+                Math.max(
+                        released,
+                        fleet.targets().stream()
+                                .filter(each ->
+                                        each.state().startedAt().isPresent()
+                                                || result.analysis()
+                                                        .release()
+                                                        .allows(each.agent(), each.wave()))
+                                .count());
         return result.analysis();
     }
 }
