@@ -107,7 +107,7 @@ class PreviewPgTest {
     }
 
     @Test
-    void latestEndIncludesTwoReportIntervalsForEachWave() {
+    void latestEndIncludesSevenReportIntervalsForEachWave() {
         try (FleetInDatabase fleet = new FleetInDatabase("")) {
             fleet.activate("r0", variant(0));
             for (int agent = 0; agent < 2; agent++) {
@@ -116,7 +116,7 @@ class PreviewPgTest {
             }
 
             assertThat(Duration.between(latestEnd(fleet, false), latestEnd(fleet, true)))
-                    .isEqualTo(Duration.ofSeconds(45).multipliedBy(2 * 2));
+                    .isEqualTo(Duration.ofSeconds(45).multipliedBy(2 * 7));
         }
     }
 

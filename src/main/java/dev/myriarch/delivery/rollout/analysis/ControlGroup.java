@@ -27,7 +27,7 @@ final class ControlGroup {
     private final Sample changed;
     private final long grain;
     private final Map<List<?>, Optional<Double>> answers = new HashMap<>();
-    private final Map<List<?>, FleetSum> sums = new HashMap<>();
+    private final Map<List<?>, ListenerSum> sums = new HashMap<>();
 
     /**
      * @param all its whole history
@@ -149,10 +149,10 @@ final class ControlGroup {
     }
 
     /** Whether the other agents have gained the items that one has lost, or the reverse. */
-    FleetSum.Movement movement(Observation seen, SeriesKey metric, Comparison.Deviation own) {
+    ListenerSum.Movement movement(Observation seen, SeriesKey metric, Comparison.Deviation own) {
         return sums.computeIfAbsent(
                         List.of(metric, key(own.before()), key(own.after())),
-                        _ -> FleetSum.of(List.of(unchanged, changed), metric, own))
+                        _ -> ListenerSum.of(List.of(unchanged, changed), metric, own))
                 .movement(seen, metric, own);
     }
 

@@ -86,11 +86,11 @@ final class DataFlowCheckPgTest {
     }
 
     @Test
-    void theLatestEndAllowsTwoIntervalsForEachWave() {
+    void theLatestEndAllowsSevenIntervalsForEachWave() {
         try (ReportingFleet checked = healthy("");
                 ReportingFleet off = healthy("dataFlow: {enabled: false}")) {
             assertThat(Duration.between(latestEnd(off), latestEnd(checked)))
-                    .isEqualTo(Duration.ofMinutes(2));
+                    .isEqualTo(Duration.ofMinutes(7));
         }
     }
 

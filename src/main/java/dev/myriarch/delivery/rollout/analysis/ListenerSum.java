@@ -14,7 +14,7 @@ import java.util.List;
  * @param change items a second, from the period before to the period after
  * @param noise the largest change that the sum has without a cause
  */
-record FleetSum(int agents, double change, double noise) {
+record ListenerSum(int agents, double change, double noise) {
     /** Periods before the change from which the noise is estimated. */
     private static final int PERIODS = 6;
 
@@ -31,7 +31,7 @@ record FleetSum(int agents, double change, double noise) {
     }
 
     /** Only agents count that have reported in both periods of the deviation. */
-    static FleetSum of(List<ControlGroup.Sample> fleet, SeriesKey metric, Deviation own) {
+    static ListenerSum of(List<ControlGroup.Sample> fleet, SeriesKey metric, Deviation own) {
         long length = own.after().to() - own.after().from();
         List<Series.Period> periods = new ArrayList<>();
         for (long end = own.before().to(); periods.size() < PERIODS; end -= length) {
@@ -58,7 +58,8 @@ record FleetSum(int agents, double change, double noise) {
         }
         DoubleSummaryStatistics range = Arrays.stream(earlier).summaryStatistics();
         double counting = Math.sqrt(range.getAverage() * 1000 / (double) length);
-        return new FleetSum(agents, change, MARGIN * (range.getMax() - range.getMin() + counting));
+        return new ListenerSum(
+                agents, change, MARGIN * (range.getMax() - range.getMin() + counting));
     }
 
     Movement movement(Observation seen, SeriesKey metric, Deviation own) {
