@@ -1,7 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
-import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,11 +34,7 @@ final class ControlGroup {
      * @param hasPassed it is a target that has succeeded
      */
     record Peer(
-            AgentId agent,
-            AgentSeries all,
-            AgentSeries stable,
-            boolean hasPassed,
-            List<CollectorLogEntry> logs) {}
+            AgentSeries all, AgentSeries stable, boolean hasPassed, List<CollectorLogEntry> logs) {}
 
     /**
      * @param weight how many agents of the fleet each peer stands for

@@ -37,11 +37,7 @@ final class ControlGroups {
                 AgentSeries reports = new AgentSeries(flow.samples());
                 control.add(
                         new ControlGroup.Peer(
-                                agent,
-                                reports,
-                                reports,
-                                false,
-                                logs.getOrDefault(agent, List.of())));
+                                reports, reports, false, logs.getOrDefault(agent, List.of())));
             }
         }
         List<ControlGroup.Peer> peers = new ArrayList<>();
@@ -50,7 +46,6 @@ final class ControlGroups {
             if (flow != null) {
                 peers.add(
                         new ControlGroup.Peer(
-                                each.agent(),
                                 new AgentSeries(flow.samples()),
                                 new AgentSeries(Observation.withChange(each, flow)),
                                 each.status() == TargetStatus.SUCCEEDED,

@@ -99,7 +99,7 @@ record Judge(RoundInput round, ControlGroup control) {
         return all;
     }
 
-    /** A component that loses data proves nothing, whoever is to blame; nor does one that may. */
+    /** A component with data loss, whatever its cause, or with an unclear fall proves nothing. */
     private static boolean isShown(Observation seen, Part part, List<Symptom> symptoms) {
         Set<ComponentSignal> keys =
                 new HashSet<>(

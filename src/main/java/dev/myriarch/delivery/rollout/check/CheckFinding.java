@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * One thing that is wrong with a change, or that an operator has to confirm.
  *
  * @param otherFleet everything that the finding says about a fleet other than the rollout's. The
- *     other components go into timelines, notifications and evidence, whoever reads them
+ *     other components go into timelines, notifications and evidence without an access check
  */
 public record CheckFinding(
         Subject subject,
