@@ -153,7 +153,12 @@ public final class DroppingRule {
         return isStuck(figures) ? 1 : lostShare(figures);
     }
 
-    private static boolean hasRecovered(ComponentSignal key, List<FlowSample> samples) {
+    /**
+     * Whether the reports end a component's dropping.
+     *
+     * @param samples oldest first; not empty
+     */
+    public static boolean hasRecovered(ComponentSignal key, List<FlowSample> samples) {
         List<FlowSample> recent = newest(samples, CLEAN_REPORTS);
         if (recent.stream().anyMatch(sample -> isTroubled(sample.figures().of(key)))) {
             return false;

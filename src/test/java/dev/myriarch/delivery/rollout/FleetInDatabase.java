@@ -20,6 +20,7 @@ import dev.myriarch.delivery.rollout.pg.CommitAuthorsPg;
 import dev.myriarch.delivery.rollout.pg.DecisionStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
+import dev.myriarch.delivery.rollout.pg.SenderFailuresPg;
 import dev.myriarch.delivery.version.VersionTargets;
 import dev.myriarch.delivery.version.pg.VersionSelectionStorePg;
 import dev.myriarch.fleet.agent.Assignment;
@@ -54,6 +55,7 @@ import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
 import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentReports;
@@ -180,7 +182,7 @@ public final class FleetInDatabase implements AutoCloseable {
         }
     }
 
-    /** The analysis of a replica that has just become the leader, for a fleet without senders. */
+    /** The analysis of a replica that has just become the leader; no fleet declares senders. */
     public static AnalysisRounds analysis(Database database, InstantSource clock) {
         return analysis(database, clock, Instant.EPOCH);
     }
@@ -197,7 +199,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                 database,
                                 rollout,
                                 new RenderedConfigStorePg(database)::find,
-                                (_, _, _) -> List.of()),
+                                new SenderFailuresPg(database, Optional::empty)),
                 () -> discardedAt,
                 clock);
     }
@@ -370,6 +372,15 @@ public final class FleetInDatabase implements AutoCloseable {
         AgentReports.online(agents, id(number), "replica", "websocket", "127.0.0.1", NOW);
         assignment.assign(agents.find(id(number)).orElseThrow());
         healthy(number);
+    }
+
+    public void disconnect(int number) {
+        AgentReports.offline(agents, id(number), "replica", DisconnectCause.AGENT, clock.instant());
+    }
+
+    public void reconnect(int number) {
+        AgentReports.online(
+                agents, id(number), "replica", "websocket", "127.0.0.1", clock.instant());
     }
 
     private void healthy(int number) {

@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.lib.base.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -109,13 +110,17 @@ final class Findings {
                 .toList();
     }
 
-    /** A reader may not see the sender's fleet, so the ID has only a digest of the names. */
     private static Subject subject(SenderFailure sender) {
-        String names = sender.fleet() + " " + sender.exporter().component().id();
+        return senderSubject(sender.fleet(), sender.exporter());
+    }
+
+    /** A reader may not see the sender's fleet, so the ID has only a digest of the names. */
+    static Subject senderSubject(String fleet, ComponentSignal exporter) {
+        String names = fleet + " " + exporter.component().id();
         return new Subject(
                 FindingCode.SENDERS_FAILING,
                 Optional.empty(),
-                Optional.of(sender.exporter().signal()),
+                Optional.of(exporter.signal()),
                 HexFormat.of()
                         .formatHex(
                                 Sha256.digest(names.getBytes(StandardCharsets.UTF_8)),
@@ -139,7 +144,12 @@ final class Findings {
                 subject(first),
                 severity,
                 "another fleet, " + dropping,
-                new CheckFinding.Extent(wave, first.since(), senders.size(), List.of()),
+                new CheckFinding.Extent(
+                        wave,
+                        first.since(),
+                        senders.size(),
+                        List.of(),
+                        senders.stream().map(SenderFailure::agent).toList()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(

@@ -2,7 +2,13 @@ package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.DroppingRule;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.FlowHistory;
+import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +25,7 @@ import java.util.stream.Collectors;
  */
 final class Recovery {
     private final RoundInput round;
+    private final AnalysisSource source;
     private final List<CheckFinding> open;
     private final Set<AgentId> affected;
 
@@ -30,10 +37,17 @@ final class Recovery {
 
     private final Map<AgentId, Heard> heard = new HashMap<>();
 
+    /** Findings about senders that a changed gateway would cause by now, if it still did. */
+    private final Set<Subject> exposed = new HashSet<>();
+
+    /** Whether the change runs on no gateway any more, because their cases are closed. */
+    private final boolean areGatewaysClosed;
+
     private record Heard(Observation seen, Judgement judgement) {}
 
-    Recovery(RoundInput round, List<AnalyzedTarget> targets) {
+    Recovery(RoundInput round, AnalysisSource source, List<AnalyzedTarget> targets) {
         this.round = round;
+        this.source = source;
         open =
                 round.previous().findings().stream()
                         .filter(each ->
@@ -45,10 +59,16 @@ final class Recovery {
                         .collect(Collectors.toSet());
         targets.stream()
                 .filter(each -> isAffected(each.agent()))
-                .filter(each ->
-                        each.status() == TargetStatus.FAILED
-                                || (round.isWatch() && each.presence().isReplaced()))
+                .filter(this::isClosed)
                 .forEach(each -> closed.add(each.agent()));
+        areGatewaysClosed =
+                targets.stream().noneMatch(AnalyzedTarget::runsChange)
+                        && targets.stream().anyMatch(this::isClosed);
+    }
+
+    private boolean isClosed(AnalyzedTarget target) {
+        return target.status() == TargetStatus.FAILED
+                || (round.isWatch() && target.presence().isReplaced());
     }
 
     boolean isAffected(AgentId agent) {
@@ -60,20 +80,72 @@ final class Recovery {
     }
 
     void add(Observation seen, Judgement judgement) {
-        if (isAffected(seen.target().agent()) && !judgement.isSilent() && !seen.after().isEmpty()) {
+        if (judgement.isSilent() || seen.after().isEmpty()) {
+            return;
+        }
+        if (isAffected(seen.target().agent())) {
             heard.put(seen.target().agent(), new Heard(seen, judgement));
+        }
+        for (CheckFinding each : open) {
+            if (isAboutSenders(each)
+                    && wouldShow(seen, each)
+                    && reportsSteadily(seen.after().samples(), round.intervals(1))) {
+                exposed.add(each.subject());
+            }
         }
     }
 
     /**
-     * A finding without affected agents, as about senders, lasts as long as each round raises it.
+     * A finding without affected agents, as about a proof, lasts as long as each round raises it.
      */
     boolean hasEnded(CheckFinding finding) {
+        if (isAboutSenders(finding)) {
+            return areGatewaysClosed
+                    || (exposed.contains(finding.subject()) && haveSendersRecovered(finding));
+        }
         List<AgentId> agents = finding.extent().affected();
         List<Heard> reports = agents.stream().filter(heard::containsKey).map(heard::get).toList();
         return closed.containsAll(agents)
                 || (reports.stream().noneMatch(each -> mayStillHave(each, finding))
                         && reports.stream().anyMatch(each -> wouldShow(each.seen(), finding)));
+    }
+
+    private static boolean isAboutSenders(CheckFinding finding) {
+        return finding.subject().code() == FindingCode.SENDERS_FAILING;
+    }
+
+    /**
+     * The server forgets that an agent drops data when it stops reporting, so the reports decide.
+     */
+    private boolean haveSendersRecovered(CheckFinding finding) {
+        List<List<FlowSample>> reporting =
+                source.flows(finding.extent().affected()).values().stream()
+                        .map(AgentFlow::samples)
+                        .filter(each ->
+                                reportsSteadily(
+                                        FlowHistory.lastProcess(each), FlowHistory.interval(each)))
+                        .toList();
+        return !reporting.isEmpty() && reporting.stream().allMatch(each -> delivers(each, finding));
+    }
+
+    private static boolean delivers(List<FlowSample> sender, CheckFinding finding) {
+        String fleet = finding.otherFleet().orElseThrow().name();
+        return sender.stream()
+                .flatMap(each -> each.figures().components().keySet().stream())
+                .distinct()
+                .filter(key -> key.component().kind() == FlowComponentKind.EXPORTER)
+                .filter(key -> Findings.senderSubject(fleet, key).equals(finding.subject()))
+                .allMatch(key -> DroppingRule.hasRecovered(key, sender));
+    }
+
+    /** Whether the latest reports of a process are current, and have no gap between them. */
+    private boolean reportsSteadily(List<FlowSample> process, Duration interval) {
+        Instant earliest =
+                round.now()
+                        .minus(interval.multipliedBy(Judge.EVIDENCE + 1))
+                        .minus(Observation.STORE_DELAY);
+        return process.size() >= Judge.EVIDENCE
+                && !process.get(process.size() - Judge.EVIDENCE).from().isBefore(earliest);
     }
 
     private static boolean mayStillHave(Heard agent, CheckFinding finding) {

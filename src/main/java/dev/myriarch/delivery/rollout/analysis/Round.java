@@ -79,7 +79,7 @@ final class Round {
         firstWave = targets.stream().mapToInt(AnalyzedTarget::wave).min().orElse(0);
         proven = new HashSet<>(input.previous().proven());
         targetResults = new TargetResults(input, firstWave, proven, undecided);
-        recovery = new Recovery(input, targets);
+        recovery = new Recovery(input, source, targets);
         settled = new Settled(input.now(), new HashSet<>(), new Tally());
     }
 

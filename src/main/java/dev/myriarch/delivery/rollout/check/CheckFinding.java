@@ -50,7 +50,8 @@ public record CheckFinding(
      *
      * @param wave the first one with the finding
      * @param hosts the names of some of the agents; text and figures are those of the first
-     * @param affected some of the agents; only their reports can end the finding
+     * @param affected some of the agents; only their reports can end the finding. No reader gets
+     *     them, because senders are of another fleet
      */
     public record Extent(
             int wave, Instant since, int agents, List<String> hosts, List<AgentId> affected) {

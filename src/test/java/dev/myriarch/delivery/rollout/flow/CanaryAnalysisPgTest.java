@@ -151,17 +151,25 @@ final class CanaryAnalysisPgTest {
 
     @Test
     void aPauseEndsWhenItsCauseGoesAwayAndNotWhenItCanNoLongerBeMeasured() {
-        try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
-            fleet.rollOut("filter", Rates.sending(10));
+        try (ReportingFleet fleet = new ReportingFleet(2, APPROVED, ON, HEALTHY)) {
+            fleet.rollOut("filter", HEALTHY);
+            fleet.rates = change -> change.equals("filter") ? Rates.sending(10) : HEALTHY;
+            fleet.runFor(MINUTES);
             for (int step = 0; step < 45; step++) {
                 fleet.step(Duration.ofMinutes(4));
             }
             assertThat(status(fleet)).isEqualTo(PAUSED);
 
+            int canary = running(fleet, 2, "filter").getFirst();
+            fleet.disconnect(canary);
             fleet.rates = _ -> HEALTHY;
+            fleet.runFor(Duration.ofMinutes(2));
+            assertThat(status(fleet)).isEqualTo(PAUSED);
+
+            fleet.reconnect(canary);
             fleet.runFor(Duration.ofMinutes(10));
 
-            assertThat(status(fleet)).isEqualTo(COMPLETED);
+            assertThat(status(fleet)).isEqualTo(WAITING_APPROVAL);
         }
     }
 

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A fleet on a real database whose collectors apply each offer, restart, and report their data flow
@@ -60,6 +61,10 @@ final class ReportingFleet implements AutoCloseable {
     /** Further fields of the blueprint in later commits. */
     String blueprint = "";
 
+    /** Further objects in later commits. */
+    UnaryOperator<TestRepository> objects = UnaryOperator.identity();
+
+    private final Set<Integer> offline = new HashSet<>();
     private final AnalysisRounds watch =
             FleetInDatabase.analysis(database.database(), database.clock());
     private final String policy;
@@ -76,12 +81,27 @@ final class ReportingFleet implements AutoCloseable {
         this.rates = _ -> rates;
         commit("good", selfTelemetry);
         for (int number = 1; number <= agents; number++) {
-            database.connect(number, Map.of());
-            apply(number);
+            add(number, Map.of());
         }
         for (int report = 0; report < 3; report++) {
             step(INTERVAL);
         }
+    }
+
+    void add(int number, Map<String, String> attributes) {
+        database.connect(number, attributes);
+        apply(number);
+    }
+
+    /** The host neither reports nor applies an offer until it reconnects. */
+    void disconnect(int number) {
+        offline.add(number);
+        database.disconnect(number);
+    }
+
+    void reconnect(int number) {
+        offline.remove(number);
+        database.reconnect(number);
     }
 
     void commit(String change, String selfTelemetry) {
@@ -96,7 +116,7 @@ final class ReportingFleet implements AutoCloseable {
                 service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
                 """
                         .formatted(change);
-        return TestRepository.empty()
+        return objects.apply(TestRepository.empty())
                 .object("RolloutPolicy", "default", policy)
                 .object("Blueprint", "b", blueprint + "config:\n" + config.indent(2))
                 .object("Fleet", "f", "selector: {}\nblueprint: b\n" + selfTelemetry);
@@ -127,7 +147,11 @@ final class ReportingFleet implements AutoCloseable {
         hosts.forEach((number, host) -> {
             Rates current = ownRates.getOrDefault(number, rates.apply(host.change()));
             boolean isDue = !host.collector().reportedAt().plus(INTERVAL).isAfter(now);
-            if (isDue && host.reports() && isServerUp && !current.equals(Rates.SILENT)) {
+            if (isDue
+                    && host.reports()
+                    && isServerUp
+                    && !offline.contains(number)
+                    && !current.equals(Rates.SILENT)) {
                 reports.add(
                         new AgentReport(
                                 FleetInDatabase.id(number),
@@ -189,7 +213,10 @@ final class ReportingFleet implements AutoCloseable {
     private void apply(int number) {
         ConfigHash desired = database.assignment(number).desired().orElseThrow();
         Host host = hosts.get(number);
-        if (host == null || (!host.running().equals(desired) && !stuck.contains(number))) {
+        if (host == null
+                || (!host.running().equals(desired)
+                        && !stuck.contains(number)
+                        && !offline.contains(number))) {
             String text =
                     new String(
                             new RenderedConfigStorePg(database.database())
