@@ -60,6 +60,8 @@ public record Observations(
         NONE,
         /** An open finding of the analysis is about it. */
         SUSPECT,
+        /** The same after it has passed its bake time, whose rules no longer apply. */
+        BAKED_SUSPECT,
         /**
          * It failed, and was offered its previous configuration by {@code rollbackFailedAgents}.
          */
@@ -200,11 +202,11 @@ public record Observations(
     }
 
     public boolean isSuspect() {
-        return mark == Mark.SUSPECT;
+        return mark == Mark.SUSPECT || mark == Mark.BAKED_SUSPECT;
     }
 
     public Observations suspect(boolean next) {
-        return marked(next ? Mark.SUSPECT : Mark.NONE);
+        return next && isSuspect() ? this : marked(next ? Mark.SUSPECT : Mark.NONE);
     }
 
     public Observations marked(Mark next) {
@@ -234,6 +236,9 @@ public record Observations(
         }
         if (mark != Mark.NONE) {
             entries.put(isSuspect() ? "isSuspect" : "wasRolledBack", Value.of(true));
+        }
+        if (mark == Mark.BAKED_SUSPECT) {
+            entries.put("isBaked", Value.of(true));
         }
         if (relapses > 0) {
             entries.put("relapses", Value.of(relapses));
@@ -272,6 +277,9 @@ public record Observations(
     private static Mark mark(JsonObject stored) {
         if (stored.optionalFlag("wasRolledBack").orElse(false)) {
             return Mark.ROLLED_BACK;
+        }
+        if (stored.optionalFlag("isBaked").orElse(false)) {
+            return Mark.BAKED_SUSPECT;
         }
         return stored.optionalFlag("isSuspect").orElse(false) ? Mark.SUSPECT : Mark.NONE;
     }

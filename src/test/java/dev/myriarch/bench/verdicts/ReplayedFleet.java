@@ -98,7 +98,8 @@ final class ReplayedFleet implements AnalysisSource {
                 new Configs("before " + id, "after " + id),
                 new RolloutTarget.State(
                         status, "", "", 0, Optional.empty(), started, verified, passed),
-                new AnalyzedTarget.Presence(true, false, false, false, Optional.empty()),
+                new AnalyzedTarget.Presence(
+                        true, false, false, false, Optional.empty(), Optional.empty()),
                 outcome);
     }
 

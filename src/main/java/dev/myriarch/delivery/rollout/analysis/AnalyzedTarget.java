@@ -27,13 +27,15 @@ public record AnalyzedTarget(
      * @param isRequested an executor has been asked to change it
      * @param needsFix an earlier rollout has left it with a change that failed
      * @param faultAt when it last reported that its collector is unhealthy
+     * @param returnedAt when it last reconnected after a long gap
      */
     public record Presence(
             boolean isOnline,
             boolean isReplaced,
             boolean isRequested,
             boolean needsFix,
-            Optional<Instant> faultAt) {}
+            Optional<Instant> faultAt,
+            Optional<Instant> returnedAt) {}
 
     TargetStatus status() {
         return state.status();

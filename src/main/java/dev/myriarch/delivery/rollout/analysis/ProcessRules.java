@@ -100,7 +100,12 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                         ? "the collector's data flow reports stopped after the change"
                         : "the collector sent no data flow reports before or after the change";
         Symptom fault = new Symptom(subject, Grade.FAIL, text, heard, Optional.empty());
-        Instant expected = Collections.max(List.of(heard, round.observedSince()));
+        Instant expected =
+                Collections.max(
+                        List.of(
+                                heard,
+                                round.observedSince(),
+                                target.presence().returnedAt().orElse(heard)));
         if (!isOverdue(expected, hasReported ? 3 : 2)) {
             return Optional.of(fault.graded(Grade.SUSPECTED, ""));
         }
@@ -113,7 +118,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
         }
         if (target.presence().faultAt().filter(heard::isBefore).isPresent()) {
             fault = crash("the collector became unhealthy and no longer reports", heard);
-        } else if (!seen.isFirstJudgement()
+        } else if ((!seen.isFirstJudgement() || target.outcome().isPresent())
                 && round.now().isBefore(expected.plus(DETECTION_OF_DEAD_HOSTS))) {
             return Optional.of(fault.graded(Grade.SUSPECTED, ""));
         }

@@ -102,6 +102,7 @@ record TargetResults(RoundInput input, int firstWave, Set<String> proven, Set<St
         for (CheckFinding finding : open) {
             Subject subject = Tally.family(finding.subject());
             if (subject.code() == FindingCode.SENDERS_FAILING
+                    || finding.extent().affected().contains(judged.target().agent())
                     || judgement.symptoms().stream()
                             .anyMatch(each -> Tally.family(each.subject()).equals(subject))) {
                 return TargetFlow.Verdict.SUSPECT;

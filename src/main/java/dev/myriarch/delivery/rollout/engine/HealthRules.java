@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -29,6 +30,9 @@ final class HealthRules {
 
     static Verdict judge(DecisionContext context, RolloutTarget target, AgentView agent) {
         Instant since = target.state().verifiedAt().orElse(context.now());
+        if (target.observations().mark() == Observations.Mark.BAKED_SUSPECT) {
+            return afterBakeTime(context, target, agent, since);
+        }
         String to = target.refs().to();
         Optional<String> refusal = TargetRefMatcher.refusal(context.kind(), agent, to, since);
         if (refusal.isPresent()) {
@@ -53,6 +57,25 @@ final class HealthRules {
                 .filter(health -> !health.healthy())
                 .map(health -> unwell(context, target, health, since))
                 .orElseGet(() -> healthy(context, target, agent, since));
+    }
+
+    /**
+     * An operator may take days to decide, so only the analysis judges the agent, like one that has
+     * succeeded. The analysis judges no offline agent, which therefore ends with the findings.
+     */
+    private static Verdict afterBakeTime(
+            DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
+        if (agent.link().online() || !DataFlowNotes.pausing(context.rollout()).isEmpty()) {
+            return Hold.open(Code.CHECK, since);
+        }
+        return new Becomes(
+                target.state()
+                        .ended(
+                                TargetStatus.SUCCEEDED,
+                                TargetReason.UNPROVEN.text(),
+                                "",
+                                context.now()),
+                target.observations().suspect(false));
     }
 
     private static Verdict unwell(
@@ -150,6 +173,10 @@ final class HealthRules {
                     target,
                     TargetReason.RUNNING_DIFFERS,
                     "the running configuration differs from the desired one: " + paths(agent));
+        }
+        if (target.observations().isSuspect()) {
+            return new Becomes(
+                    target.state(), target.observations().marked(Observations.Mark.BAKED_SUSPECT));
         }
         if (context.checksDataFlow()) {
             // A round of the analysis ends the target.

@@ -50,7 +50,8 @@ public record AnalysisSourcePg(
             SELECT t.agent_id, t.host_name, t.wave, t.from_ref, t.to_ref, t.status, t.attempt, t.started_at,
               t.verified_at, t.finished_at, t.observations ->> 'asked' IS NOT NULL AS is_requested,
               t.observations ->> 'before' IS NOT DISTINCT FROM 'harmed' AS needs_fix,
-              COALESCE(a.desired_config_hash, '') AS desired, a.fault_at, COALESCE(a.online, false) AS online,
+              COALESCE(a.desired_config_hash, '') AS desired, a.fault_at, a.long_gap_ended_at,
+              COALESCE(a.online, false) AS online,
               a.fleet_name IS DISTINCT FROM ? OR t.status = 'succeeded' AND EXISTS (
                 SELECT FROM later WHERE (SELECT o.started_at > t.started_at FROM rollout_targets o
                   WHERE o.rollout_id = later.id AND o.agent_id = t.agent_id)) AS is_replaced,
@@ -130,7 +131,8 @@ public record AnalysisSourcePg(
                         isReplaced,
                         row.bool("is_requested"),
                         row.bool("needs_fix"),
-                        row.optionalInstant("fault_at")),
+                        row.optionalInstant("fault_at"),
+                        row.optionalInstant("long_gap_ended_at")),
                 row.optionalText("outcome")
                         .map(text -> FlowFinding.Outcome.valueOf(text.toUpperCase(Locale.ROOT))));
     }

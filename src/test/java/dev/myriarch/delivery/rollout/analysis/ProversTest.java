@@ -72,7 +72,8 @@ final class ProversTest {
                         at,
                         at,
                         at),
-                new AnalyzedTarget.Presence(true, false, false, false, Optional.empty()),
+                new AnalyzedTarget.Presence(
+                        true, false, false, false, Optional.empty(), Optional.empty()),
                 Optional.empty());
     }
 

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** The hosts of a scenario and their targets, as the analysis reads them. Not thread-safe. */
 final class GeneratedFleet implements AnalysisSource {
     private static final AnalyzedTarget.Presence ONLINE =
-            new AnalyzedTarget.Presence(true, false, false, false, Optional.empty());
+            new AnalyzedTarget.Presence(
+                    true, false, false, false, Optional.empty(), Optional.empty());
 
     private final Scenario scenario;
     private final Configs configs;
