@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.StartPermit;
 import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
 import dev.myriarch.fleet.dataflow.AgentFlow;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides which waiting targets may start. Each distinct change goes to one host first. While a
@@ -275,6 +277,16 @@ record Provers(
                                     part, new Unproven(part, part + ": " + reason, isFinal)));
                 });
         return all.values().stream().limit(MAX_UNPROVEN).toList();
+    }
+
+    /** A regression that was closed stays a doubt when a retry reopens the rollout. */
+    List<Analysis.Doubt> doubts(List<Unproven> unproven) {
+        return Stream.concat(
+                        round.previous().doubts().stream().filter(each -> each.part().isEmpty()),
+                        unproven.stream()
+                                .map(each ->
+                                        new Analysis.Doubt(Optional.of(each.part()), each.text())))
+                .toList();
     }
 
     /** A version touches every part, also those that a fleet does not use: they are left out. */

@@ -128,7 +128,7 @@ final class Round {
                         release,
                         all,
                         proven,
-                        unproven.stream().map(Provers.Unproven::text).toList()),
+                        provers.doubts(unproven)),
                 waves(all),
                 results);
     }

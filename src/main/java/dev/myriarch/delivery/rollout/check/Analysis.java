@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The state of a rollout's data flow check after its latest round.
  *
  * @param proven keys of the changes, and of their parts, that an agent has shown to work
- * @param unproven the parts that no agent has shown to work, for people
+ * @param doubts why the change has not passed, although no finding may be open
  */
 public record Analysis(
         Schedule schedule,
@@ -19,7 +19,7 @@ public record Analysis(
         StartPermit release,
         List<CheckFinding> findings,
         Set<String> proven,
-        List<String> unproven)
+        List<Doubt> doubts)
         implements Check {
 
     /** The name of this check; no check of a policy can have it. */
@@ -42,8 +42,14 @@ public record Analysis(
     public Analysis {
         findings = findings.stream().sorted(CheckFinding.ORDER).toList();
         proven = Set.copyOf(proven);
-        unproven = List.copyOf(unproven);
+        doubts = List.copyOf(doubts);
     }
+
+    /**
+     * @param part of the change that no agent has shown to work, and the detail of its finding;
+     *     empty for a regression that was closed before it had gone away
+     */
+    public record Doubt(Optional<String> part, String text) {}
 
     /**
      * @param nextAt when the next round is due; it identifies the round
@@ -82,7 +88,7 @@ public record Analysis(
         if (progress.pending > 0 || progress.judged == 0) {
             return CheckResult.PENDING;
         }
-        return unproven.isEmpty() ? CheckResult.PASSED : CheckResult.INCONCLUSIVE;
+        return doubts.isEmpty() ? CheckResult.PASSED : CheckResult.INCONCLUSIVE;
     }
 
     /** The findings that keep the rollout paused. */
@@ -90,15 +96,17 @@ public record Analysis(
         return findings.stream().filter(CheckFinding::pauses).toList();
     }
 
-    /** A part's text starts with its name, which is the detail of its finding. */
+    /** The doubts, for people. */
+    public List<String> unproven() {
+        return doubts.stream().map(Doubt::text).toList();
+    }
+
     public boolean hasUnprovenWithoutFinding() {
-        return unproven.stream()
-                .anyMatch(text ->
-                        findings.stream()
-                                .map(CheckFinding::subject)
-                                .noneMatch(subject ->
-                                        subject.code() == FindingCode.UNPROVEN
-                                                && text.startsWith(subject.detail() + ": ")));
+        return doubts.stream()
+                .flatMap(each -> each.part.stream())
+                .map(part -> Subject.of(FindingCode.UNPROVEN, part))
+                .anyMatch(subject ->
+                        findings.stream().noneMatch(each -> each.subject().equals(subject)));
     }
 
     public List<CheckFinding> regressions() {
@@ -130,20 +138,24 @@ public record Analysis(
                 findings.stream().filter(each -> !closed.contains(each)).toList(),
                 proven,
                 Stream.concat(
-                                closed.stream().map(each -> UNRESOLVED + each.text()),
-                                unproven.stream())
+                                closed.stream()
+                                        .map(each ->
+                                                new Doubt(
+                                                        Optional.empty(),
+                                                        UNRESOLVED + each.text())),
+                                doubts.stream())
                         .toList());
     }
 
     public boolean hasClosedRegression() {
-        return unproven.stream().anyMatch(each -> each.startsWith(UNRESOLVED));
+        return doubts.stream().anyMatch(each -> each.part.isEmpty());
     }
 
     /** With other findings, and a round due at once; the result of one under way is discarded. */
     public Analysis restarted(List<CheckFinding> next, Instant now) {
         Instant due = now.equals(schedule.nextAt) ? now.minusNanos(1000) : now;
         Instant observed = schedule.isOverdue(now) ? now : schedule.observedSince;
-        return new Analysis(new Schedule(due, observed), progress, release, next, proven, unproven);
+        return new Analysis(new Schedule(due, observed), progress, release, next, proven, doubts);
     }
 
     /** A round that took long is no outage, so the next one must not count as overdue. */
@@ -156,10 +168,10 @@ public record Analysis(
                         release,
                         findings,
                         proven,
-                        unproven);
+                        doubts);
     }
 
     public Analysis with(List<CheckFinding> next) {
-        return new Analysis(schedule, progress, release, next, proven, unproven);
+        return new Analysis(schedule, progress, release, next, proven, doubts);
     }
 }

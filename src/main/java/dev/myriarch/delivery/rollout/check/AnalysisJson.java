@@ -38,7 +38,9 @@ public final class AnalysisJson {
                 "findings",
                 new Value.Sequence(analysis.findings().stream().map(AnalysisJson::write).toList()));
         entries.put("proven", Value.ofTexts(List.copyOf(analysis.proven())));
-        entries.put("unproven", Value.ofTexts(analysis.unproven()));
+        entries.put(
+                "doubts",
+                new Value.Sequence(analysis.doubts().stream().map(AnalysisJson::write).toList()));
         // For SQL, which decides whether new agents get the revision.
         entries.put("pauses", Value.of(!analysis.pausing().isEmpty()));
         return new Value.Mapping(entries);
@@ -59,7 +61,17 @@ public final class AnalysisJson {
                         stored.value("failedTrial").map(_ -> integer(stored, "failedTrial"))),
                 stored.objects("findings").stream().map(AnalysisJson::finding).toList(),
                 Set.copyOf(stored.texts("proven")),
-                stored.texts("unproven"));
+                stored.objects("doubts").stream()
+                        .map(each ->
+                                new Analysis.Doubt(each.optionalText("part"), each.text("text")))
+                        .toList());
+    }
+
+    private static Value write(Analysis.Doubt doubt) {
+        Map<String, Value> entries = new HashMap<>();
+        doubt.part().ifPresent(each -> entries.put("part", Value.of(each)));
+        entries.put("text", Value.of(doubt.text()));
+        return new Value.Mapping(entries);
     }
 
     private static Value write(CheckFinding finding) {
