@@ -27,6 +27,11 @@ public final class DataFlowNotes {
      */
     public static final String UNCHECKED = "removesSelfTelemetry";
 
+    /**
+     * Annotation: when the rollout had completed before each retry that reopened it, oldest first.
+     */
+    public static final String COMPLETIONS = "earlierCompletions";
+
     /** Annotation: the fleet's report interval when the rollout was created. */
     private static final String INTERVAL = "selfTelemetryInterval";
 
@@ -69,6 +74,12 @@ public final class DataFlowNotes {
                         && rollout.waves().get(wave.intValue()).approval().isEmpty()
                 ? Optional.of(REMOVES_CHECK)
                 : Optional.empty();
+    }
+
+    public static List<Instant> earlierCompletions(Rollout rollout) {
+        return rollout.annotations().at(COMPLETIONS).textsOrEmpty().stream()
+                .map(Instant::parse)
+                .toList();
     }
 
     /** The findings that keep the rollout paused. */

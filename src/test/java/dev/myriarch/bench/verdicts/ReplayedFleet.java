@@ -99,7 +99,13 @@ final class ReplayedFleet implements AnalysisSource {
                 new RolloutTarget.State(
                         status, "", "", 0, Optional.empty(), started, verified, passed),
                 new AnalyzedTarget.Presence(
-                        true, false, false, false, Optional.empty(), Optional.empty()),
+                        true,
+                        false,
+                        false,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
                 outcome);
     }
 

@@ -28,6 +28,8 @@ public record AnalyzedTarget(
      * @param needsFix an earlier rollout has left it with a change that failed
      * @param faultAt when it last reported that its collector is unhealthy
      * @param returnedAt when it last reconnected after a long gap
+     * @param completedAt when the rollout completed with it, if a retry has reopened the rollout
+     *     since
      */
     public record Presence(
             boolean isOnline,
@@ -35,7 +37,8 @@ public record AnalyzedTarget(
             boolean isRequested,
             boolean needsFix,
             Optional<Instant> faultAt,
-            Optional<Instant> returnedAt) {}
+            Optional<Instant> returnedAt,
+            Optional<Instant> completedAt) {}
 
     TargetStatus status() {
         return state.status();
@@ -45,6 +48,11 @@ public record AnalyzedTarget(
     boolean runsChange() {
         return status() == TargetStatus.VERIFYING
                 || (status() == TargetStatus.SUCCEEDED && !presence.isReplaced());
+    }
+
+    /** Whether it had succeeded before a retry reopened the completed rollout. */
+    boolean isEarlier() {
+        return presence.completedAt().isPresent();
     }
 
     boolean isWaiting() {

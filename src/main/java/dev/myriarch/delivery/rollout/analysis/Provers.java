@@ -57,13 +57,21 @@ record Provers(
         return change + " " + part;
     }
 
-    /** A proof releases further hosts only while an agent still runs the change and reports. */
+    /**
+     * A proof releases further hosts only while an agent still runs the change and reports, or once
+     * the rollout has completed with it.
+     */
     void withdrawUnbacked(List<AnalyzedTarget> targets) {
+        Set<String> completed =
+                targets.stream()
+                        .filter(AnalyzedTarget::isEarlier)
+                        .map(each -> changes.of(each.configs()).key())
+                        .collect(Collectors.toSet());
         targets.stream()
                 .filter(AnalyzedTarget::isWaiting)
                 .map(each -> changes.of(each.configs()).key())
                 .distinct()
-                .filter(change -> !tally.isReporting(change))
+                .filter(change -> !tally.isReporting(change) && !completed.contains(change))
                 .forEach(change -> proven.removeIf(each -> each.startsWith(key(change, TRIED))));
     }
 
@@ -257,7 +265,10 @@ record Provers(
                         .toList();
         byChange(changed, Integer.MAX_VALUE)
                 .forEach((change, members) -> {
-                    boolean isUnheard = !tally.isReporting(change) && !undecided.contains(change);
+                    boolean isUnheard =
+                            !tally.isReporting(change)
+                                    && !undecided.contains(change)
+                                    && members.stream().noneMatch(AnalyzedTarget::isEarlier);
                     List<String> parts =
                             proven.contains(key(change, TRIED)) || isUnheard
                                     ? unprovenParts(change, members)
@@ -311,8 +322,18 @@ record Provers(
                         || parts.stream().noneMatch(part -> proven.contains(key(change, part)));
         return parts.stream()
                 .filter(part -> !proven.contains(key(change, part)))
-                .filter(part -> listsIdle || tally.misses(key(change, part)) > 0)
+                .filter(part ->
+                        listsIdle
+                                || tally.misses(key(change, part)) > 0
+                                || wasMissed(part, members))
                 .toList();
+    }
+
+    /** Earlier targets are not judged again, so the tally lacks their misses. */
+    private boolean wasMissed(String part, List<AnalyzedTarget> members) {
+        return round.previous().doubts().stream()
+                        .anyMatch(each -> each.part().equals(Optional.of(part)))
+                && members.stream().anyMatch(AnalyzedTarget::isEarlier);
     }
 
     private boolean isFinal(String change, List<AnalyzedTarget> targets) {

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
@@ -73,6 +74,21 @@ final class Recovery {
 
     boolean isAffected(AgentId agent) {
         return affected.contains(agent);
+    }
+
+    /**
+     * Whether the round judges a changed agent. The baseline of an earlier target may be of any
+     * age, so it is only watched: for the hour after its own completion, and to end a regression.
+     */
+    boolean follows(AnalyzedTarget target) {
+        return target.presence()
+                .completedAt()
+                .map(at ->
+                        round.isWatch()
+                                && (round.now().isBefore(at.plus(Analysis.WATCH))
+                                        || isAffected(target.agent())
+                                        || open.stream().anyMatch(Recovery::isAboutSenders)))
+                .orElse(true);
     }
 
     Set<Subject> openFamilies() {

@@ -93,7 +93,10 @@ final class Round {
     RoundResult run(Optional<Settled> known) {
         known.ifPresent(each -> settled = each);
         List<AnalyzedTarget> due =
-                changed.stream().filter(each -> !settled.agents().contains(each.agent())).toList();
+                changed.stream()
+                        .filter(recovery::follows)
+                        .filter(each -> !settled.agents().contains(each.agent()))
+                        .toList();
         if (!due.isEmpty()) {
             ControlGroup control = ControlGroups.load(input, source, targets, changed);
             due.stream().gather(Gatherers.windowFixed(PAGE)).forEach(page -> judge(page, control));
@@ -251,7 +254,8 @@ final class Round {
     private void addUnjudged() {
         List<AnalyzedTarget> stored = new ArrayList<>();
         for (AnalyzedTarget each : targets) {
-            boolean isJudged = each.runsChange() && each.presence().isOnline();
+            boolean isJudged =
+                    each.runsChange() && each.presence().isOnline() && recovery.follows(each);
 
             if (!isJudged && each.status().isOpen() && !each.isWaiting()) {
                 undecided.add(changes.of(each.configs()).key());
@@ -273,11 +277,15 @@ final class Round {
     private List<CheckFinding> senders() {
         return targets.stream()
                 .filter(each -> each.state().startedAt().isPresent() || each.runsChange())
+                .filter(recovery::follows)
                 .min(Comparator.comparing(AnalyzedTarget::startedAt))
                 .map(first ->
                         Findings.ofSenders(
                                 source.senders(
-                                        changed.stream().map(AnalyzedTarget::agent).toList(),
+                                        changed.stream()
+                                                .filter(recovery::follows)
+                                                .map(AnalyzedTarget::agent)
+                                                .toList(),
                                         first.startedAt()),
                                 input.isWatch() ? Severity.REGRESSION : Severity.PAUSE,
                                 first.wave()))

@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Requests the rounds of the data flow analysis, applies their results, and pauses and resumes the
@@ -123,6 +124,21 @@ final class AnalysisSteps {
                     new Effect.AskCheck(rollout.id(), draft.currentWave(), Analysis.NAME, due));
             long retries = Math.floorDiv(Duration.between(due, now).toMillis(), RETRY.toMillis());
             draft.wake(due.plus(RETRY.multipliedBy(retries + 1)));
+        }
+    }
+
+    /** The targets with which a rollout has completed can no longer fail or pause it. */
+    static void noteReopening(RolloutDraft draft) {
+        Rollout rollout = draft.context().rollout();
+        if (draft.status() == RolloutStatus.COMPLETED && draft.context().checksDataFlow()) {
+            draft.annotate(
+                    DataFlowNotes.COMPLETIONS,
+                    Value.ofTexts(
+                            Stream.concat(
+                                            DataFlowNotes.earlierCompletions(rollout).stream(),
+                                            rollout.state().finishedAt().stream())
+                                    .map(Instant::toString)
+                                    .toList()));
         }
     }
 

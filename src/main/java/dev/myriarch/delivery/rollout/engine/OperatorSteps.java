@@ -188,8 +188,9 @@ public final class OperatorSteps {
             return false;
         }
         CheckSteps.reset(draft);
+        AnalysisSteps.noteReopening(draft);
         AnalysisSteps.restart(
-                draft, each -> each.severity() != CheckFinding.Severity.PAUSE && !again.isEmpty());
+                draft, each -> each.severity() == CheckFinding.Severity.FAIL && !again.isEmpty());
         UnprovenWaves.resetAcknowledged(draft);
         draft.change(new RolloutChange.RetryTargets(again, draft.context().now()));
         for (int index = 0; index < draft.waves().size(); index++) {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -46,7 +47,9 @@ public record AnalysisSourcePg(
             """
             WITH later AS MATERIALIZED (
               SELECT n.id FROM rollouts r JOIN rollouts n ON n.fleet = r.fleet AND n.id <> r.id
-              WHERE r.id = ? AND (n.finished_at IS NULL OR n.finished_at > r.created_at))
+              WHERE r.id = ? AND (n.finished_at IS NULL OR n.finished_at > r.created_at)),
+            completions AS MATERIALIZED (
+              SELECT jsonb_array_elements_text(annotations -> ?::text)::timestamptz AS at FROM rollouts WHERE id = ?)
             SELECT t.agent_id, t.host_name, t.wave, t.from_ref, t.to_ref, t.status, t.attempt, t.started_at,
               t.verified_at, t.finished_at, t.observations ->> 'asked' IS NOT NULL AS is_requested,
               t.observations ->> 'before' IS NOT DISTINCT FROM 'harmed' AS needs_fix,
@@ -56,7 +59,9 @@ public record AnalysisSourcePg(
                 SELECT FROM later WHERE (SELECT o.started_at > t.started_at FROM rollout_targets o
                   WHERE o.rollout_id = later.id AND o.agent_id = t.agent_id)) AS is_replaced,
               (SELECT outcome FROM rollout_flows
-                WHERE rollout_id = t.rollout_id AND agent_id = t.agent_id AND attempt = t.attempt) AS outcome
+                WHERE rollout_id = t.rollout_id AND agent_id = t.agent_id AND attempt = t.attempt) AS outcome,
+              CASE WHEN t.status = 'succeeded' AND EXISTS (SELECT FROM completions) THEN (
+                SELECT min(at) FROM completions WHERE at >= t.finished_at) END AS completed_at
             FROM rollout_targets t LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a ON true
             WHERE t.rollout_id = ? ORDER BY uuid_hash(t.agent_id), t.agent_id
             """;
@@ -104,7 +109,13 @@ public record AnalysisSourcePg(
         UUID id = rollout.id().uuid();
         return jdbc.list(
                 TARGETS,
-                parameters -> parameters.uuid(id).text(rollout.change().fleet()).uuid(id),
+                parameters ->
+                        parameters
+                                .uuid(id)
+                                .text(DataFlowNotes.COMPLETIONS)
+                                .uuid(id)
+                                .text(rollout.change().fleet())
+                                .uuid(id),
                 this::target);
     }
 
@@ -132,7 +143,8 @@ public record AnalysisSourcePg(
                         row.bool("is_requested"),
                         row.bool("needs_fix"),
                         row.optionalInstant("fault_at"),
-                        row.optionalInstant("long_gap_ended_at")),
+                        row.optionalInstant("long_gap_ended_at"),
+                        row.optionalInstant("completed_at")),
                 row.optionalText("outcome")
                         .map(text -> FlowFinding.Outcome.valueOf(text.toUpperCase(Locale.ROOT))));
     }

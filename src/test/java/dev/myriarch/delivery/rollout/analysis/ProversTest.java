@@ -73,7 +73,13 @@ final class ProversTest {
                         at,
                         at),
                 new AnalyzedTarget.Presence(
-                        true, false, false, false, Optional.empty(), Optional.empty()),
+                        true,
+                        false,
+                        false,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
                 Optional.empty());
     }
 

@@ -32,7 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class GeneratedFleet implements AnalysisSource {
     private static final AnalyzedTarget.Presence ONLINE =
             new AnalyzedTarget.Presence(
-                    true, false, false, false, Optional.empty(), Optional.empty());
+                    true,
+                    false,
+                    false,
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
 
     private final Scenario scenario;
     private final Configs configs;
