@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -207,11 +208,13 @@ final class Findings {
         // The limit must not hide that the rollout is paused, nor forget what an operator accepted.
         return Stream.of(
                         sorted.stream()
-                                .filter(each -> each.isOpen() && each.severity() == Severity.FAIL),
+                                .filter(each -> each.isOpen() && each.severity() == Severity.FAIL)
+                                .limit(MAX_FINDINGS),
                         sorted.stream()
-                                .filter(each -> each.isOpen() && each.severity() != Severity.FAIL),
+                                .filter(each -> each.isOpen() && each.severity() != Severity.FAIL)
+                                .limit(MAX_FINDINGS),
                         sorted.stream().filter(each -> !each.isOpen()))
-                .flatMap(group -> group.limit(MAX_FINDINGS))
+                .flatMap(Function.identity())
                 .toList();
     }
 

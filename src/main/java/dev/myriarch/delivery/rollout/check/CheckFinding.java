@@ -121,9 +121,16 @@ public record CheckFinding(
         return isOpen() && severity == Severity.PAUSE;
     }
 
+    /** Without its series, because a rollout keeps any number of accepted findings. */
     public CheckFinding accepted(Acceptance by) {
         return new CheckFinding(
-                subject, severity, text, extent, measurement, Optional.of(by), otherFleet);
+                subject,
+                severity,
+                text,
+                extent,
+                measurement.map(Measurement::withoutSeries),
+                Optional.of(by),
+                otherFleet);
     }
 
     /** This finding with the agents of another one about the same subject. */

@@ -35,6 +35,10 @@ public record Measurement(
                 : other.factor <= factor * ACCEPTED_RANGE;
     }
 
+    Measurement withoutSeries() {
+        return new Measurement(unit, before, after, factor, changedAt, List.of());
+    }
+
     public enum Unit {
         ITEMS_PER_SECOND,
         PERCENT,

@@ -3,6 +3,9 @@ package dev.myriarch.delivery.rollout.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Measurement;
+import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.decision.FindingTexts;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
 import dev.myriarch.fleet.dataflow.ComponentRef;
@@ -12,7 +15,9 @@ import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class FindingsTest {
@@ -54,5 +59,42 @@ final class FindingsTest {
                 .containsExactly(
                         "fleet payments, which sends to this one, began to drop logs at otlp/vault: tenant is unknown (on pay-1 and 1 more)",
                         "another fleet, which sends to this one, began to drop logs");
+    }
+
+    @Test
+    void anOperatorCanAcceptMoreFindingsThanAreShownAtOnce() {
+        Measurement measured =
+                new Measurement(
+                        Measurement.Unit.ITEMS_PER_SECOND,
+                        100,
+                        10,
+                        0.1,
+                        Instant.EPOCH,
+                        List.of(new Measurement.Point(Instant.EPOCH, 10, Optional.empty())));
+        List<CheckFinding> found =
+                IntStream.range(0, 120)
+                        .mapToObj(number ->
+                                new CheckFinding(
+                                        Subject.of(FindingCode.VOLUME_FELL, "source-" + number),
+                                        CheckFinding.Severity.PAUSE,
+                                        "it fell",
+                                        new CheckFinding.Extent(0, Instant.EPOCH, 1, List.of()),
+                                        Optional.of(measured),
+                                        Optional.empty()))
+                        .toList();
+        CheckFinding.Acceptance by = new CheckFinding.Acceptance("user:1", Instant.EPOCH);
+
+        List<CheckFinding> stored = Findings.next(List.of(), found, _ -> false);
+        for (int round = 0; round < 3; round++) {
+            assertThat(stored).filteredOn(CheckFinding::isOpen).hasSizeBetween(1, 50);
+            stored =
+                    Findings.next(
+                            stored.stream().map(each -> each.accepted(by)).toList(),
+                            found,
+                            _ -> false);
+        }
+
+        assertThat(stored).hasSize(120).noneMatch(CheckFinding::isOpen);
+        assertThat(stored).allMatch(each -> each.measurement().orElseThrow().series().isEmpty());
     }
 }
