@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Other agents of the fleet, which show what would have happened without the change. Remembers its
@@ -22,8 +23,9 @@ final class ControlGroup {
     /** With this share of comparable agents, a problem is not the fault of one host. */
     static final double COMMON = 0.25;
 
-    private final Sample unchanged;
-    private final Sample changed;
+    private final List<Peer> unchanged;
+    private final List<Peer> changed;
+    private final List<Sample> fleet;
     private final long grain;
     private final Map<List<?>, Optional<Double>> answers = new HashMap<>();
     private final Map<List<?>, ListenerSum> sums = new HashMap<>();
@@ -56,9 +58,10 @@ final class ControlGroup {
         PASSED
     }
 
-    ControlGroup(Sample unchanged, Sample changed, Duration interval) {
-        this.unchanged = unchanged;
-        this.changed = changed;
+    ControlGroup(List<Sample> unchanged, List<Sample> changed, Duration interval) {
+        this.unchanged = unchanged.stream().flatMap(each -> each.peers().stream()).toList();
+        this.changed = changed.stream().flatMap(each -> each.peers().stream()).toList();
+        fleet = Stream.concat(unchanged.stream(), changed.stream()).toList();
         grain = Math.max(1, interval.toMillis() / 2);
     }
 
@@ -68,7 +71,7 @@ final class ControlGroup {
      */
     Shared shares(Observation seen, List<?> question, Function<Peer, Optional<Boolean>> has) {
         Optional<Double> control =
-                remembered(List.of("unchanged", question), () -> share(unchanged.peers(), has));
+                remembered(List.of("unchanged", question), () -> share(unchanged, has));
         if (control.isPresent()) {
             return control.get() >= COMMON ? Shared.UNCHANGED : Shared.NO;
         }
@@ -88,16 +91,14 @@ final class ControlGroup {
     }
 
     private List<Peer> passed() {
-        return changed.peers().stream().filter(Peer::hasPassed).toList();
+        return changed.stream().filter(Peer::hasPassed).toList();
     }
 
     /** The median factor by which a series changed between two periods; empty without a control. */
     Optional<Double> factor(Observation seen, SeriesKey metric, Comparison.Deviation own) {
         List<?> question =
                 List.of("factor", metric, key(own.before()), key(own.after()), own.isFall());
-        return remembered(
-                        List.of("unchanged", question),
-                        () -> factor(unchanged.peers(), metric, own))
+        return remembered(List.of("unchanged", question), () -> factor(unchanged, metric, own))
                 .or(() ->
                         seen.isFirstJudgement()
                                 ? remembered(
@@ -130,7 +131,7 @@ final class ControlGroup {
         return remembered(
                 List.of("mean", metric, key(period)),
                 () ->
-                        unchanged.peers().stream()
+                        unchanged.stream()
                                 .filter(peer ->
                                         metric.keys().isEmpty()
                                                 || peer.stable().hasTraffic(metric.keys()))
@@ -147,7 +148,7 @@ final class ControlGroup {
     ListenerSum.Movement movement(Observation seen, SeriesKey metric, Comparison.Deviation own) {
         return sums.computeIfAbsent(
                         List.of(metric, key(own.before()), key(own.after())),
-                        _ -> ListenerSum.of(List.of(unchanged, changed), metric, own))
+                        _ -> ListenerSum.of(fleet, metric, own))
                 .movement(seen, metric, own);
     }
 

@@ -5,57 +5,141 @@ import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Loads the agents that a round compares the changed ones with. */
+/**
+ * Loads the agents that a round compares the changed ones with. The sample is stratified by the
+ * kind of host, which is its change and its components, so that a rare kind has peers too.
+ */
 final class ControlGroups {
     private ControlGroups() {}
+
+    /** Some hosts of one kind, and how many there are. */
+    private record Stratum(List<AgentId> sampled, int agents) {}
 
     static ControlGroup load(
             RoundInput input,
             AnalysisSource source,
+            DistinctChanges changes,
             List<AnalyzedTarget> targets,
             List<AnalyzedTarget> changed) {
-        List<AgentId> unchanged = source.unchanged();
-        List<AnalyzedTarget> others =
-                changed.stream()
-                        .sorted(Comparator.comparing(AnalyzedTarget::startedAt))
-                        .limit(AnalysisSource.MAX_PEERS)
-                        .toList();
-        List<AgentId> all =
-                Stream.concat(unchanged.stream(), others.stream().map(AnalyzedTarget::agent))
-                        .toList();
+        Map<DistinctChanges.Distinct, List<AgentId>> changedKinds =
+                grouped(
+                        changed.stream().sorted(Comparator.comparing(AnalyzedTarget::startedAt)),
+                        each -> changes.of(each.configs()));
+        // The kinds that no changed agent is of count as one.
+        Map<Optional<DistinctChanges.Distinct>, List<AgentId>> waitingKinds =
+                grouped(
+                        targets.stream().filter(ControlGroups::isUnchanged),
+                        each ->
+                                Optional.of(changes.of(each.configs()))
+                                        .filter(changedKinds::containsKey));
+        List<Stratum> unchanged = filledUp(sample(waitingKinds.values()), source);
+        List<Stratum> others = sample(changedKinds.values());
+        List<AgentId> all = Stream.concat(agents(unchanged), agents(others)).toList();
         Map<AgentId, AgentFlow> flows = source.flows(all);
         Map<AgentId, List<CollectorLogEntry>> logs = source.logs(all, input.logsSince());
-        List<ControlGroup.Peer> control = new ArrayList<>();
-        for (AgentId agent : unchanged) {
-            AgentFlow flow = flows.get(agent);
-            if (flow != null) {
-                AgentSeries reports = new AgentSeries(flow.samples());
-                control.add(
-                        new ControlGroup.Peer(
-                                reports, reports, false, logs.getOrDefault(agent, List.of())));
-            }
-        }
-        List<ControlGroup.Peer> peers = new ArrayList<>();
-        for (AnalyzedTarget each : others) {
-            AgentFlow flow = flows.get(each.agent());
-            if (flow != null) {
-                peers.add(
-                        new ControlGroup.Peer(
-                                new AgentSeries(flow.samples()),
-                                new AgentSeries(Observation.withChange(each, flow)),
-                                each.status() == TargetStatus.SUCCEEDED,
-                                logs.getOrDefault(each.agent(), List.of())));
-            }
-        }
-        long waiting = targets.stream().filter(AnalyzedTarget::isWaiting).count();
+        Map<AgentId, AnalyzedTarget> changedById =
+                changed.stream()
+                        .collect(Collectors.toMap(AnalyzedTarget::agent, Function.identity()));
+        Function<AgentId, Optional<ControlGroup.Peer>> peers =
+                agent ->
+                        Optional.ofNullable(flows.get(agent))
+                                .map(flow ->
+                                        peer(
+                                                changedById.get(agent),
+                                                flow,
+                                                logs.getOrDefault(agent, List.of())));
         return new ControlGroup(
-                ControlGroup.Sample.of(control, unchanged.size(), waiting),
-                ControlGroup.Sample.of(peers, others.size(), changed.size()),
-                input.intervals(1));
+                loaded(unchanged, peers), loaded(others, peers), input.intervals(1));
+    }
+
+    private static boolean isUnchanged(AnalyzedTarget target) {
+        return target.isWaiting()
+                && target.presence().isOnline()
+                && target.state().attempt() == 0
+                && !target.presence().needsFix();
+    }
+
+    private static <K> Map<K, List<AgentId>> grouped(
+            Stream<AnalyzedTarget> targets, Function<AnalyzedTarget, K> kind) {
+        return targets.collect(
+                Collectors.groupingBy(
+                        kind,
+                        LinkedHashMap::new,
+                        Collectors.mapping(AnalyzedTarget::agent, Collectors.toList())));
+    }
+
+    /**
+     * The first agents of each kind, in equal numbers; larger kinds get what smaller ones leave.
+     */
+    private static List<Stratum> sample(Collection<List<AgentId>> kinds) {
+        List<Stratum> strata = new ArrayList<>();
+        int room = AnalysisSource.MAX_PEERS;
+        for (List<AgentId> kind :
+                kinds.stream().sorted(Comparator.comparingInt(List::size)).toList()) {
+            int size = Math.min(kind.size(), room / (kinds.size() - strata.size()));
+            strata.add(new Stratum(kind.subList(0, size), kind.size()));
+            room -= size;
+        }
+        return strata;
+    }
+
+    /** Agents that are no waiting targets take the places that are left. */
+    private static List<Stratum> filledUp(List<Stratum> strata, AnalysisSource source) {
+        Set<AgentId> taken = agents(strata).collect(Collectors.toSet());
+        int room = AnalysisSource.MAX_PEERS - taken.size();
+        if (room == 0) {
+            return strata;
+        }
+        List<AgentId> more =
+                source.unchanged().stream()
+                        .filter(each -> !taken.contains(each))
+                        .limit(room)
+                        .toList();
+        return Stream.concat(strata.stream(), Stream.of(new Stratum(more, more.size()))).toList();
+    }
+
+    private static Stream<AgentId> agents(List<Stratum> strata) {
+        return strata.stream().flatMap(each -> each.sampled().stream());
+    }
+
+    private static List<ControlGroup.Sample> loaded(
+            List<Stratum> strata, Function<AgentId, Optional<ControlGroup.Peer>> peers) {
+        return strata.stream()
+                .map(each ->
+                        ControlGroup.Sample.of(
+                                each.sampled().stream()
+                                        .map(peers)
+                                        .flatMap(Optional::stream)
+                                        .toList(),
+                                each.sampled().size(),
+                                each.agents()))
+                .toList();
+    }
+
+    /**
+     * @param changed null for an unchanged agent
+     */
+    private static ControlGroup.Peer peer(
+            @Nullable AnalyzedTarget changed, AgentFlow flow, List<CollectorLogEntry> logs) {
+        AgentSeries all = new AgentSeries(flow.samples());
+        return changed == null
+                ? new ControlGroup.Peer(all, all, false, logs)
+                : new ControlGroup.Peer(
+                        all,
+                        new AgentSeries(Observation.withChange(changed, flow)),
+                        changed.status() == TargetStatus.SUCCEEDED,
+                        logs);
     }
 }

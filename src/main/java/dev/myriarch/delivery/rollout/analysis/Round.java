@@ -98,7 +98,7 @@ final class Round {
                         .filter(each -> !settled.agents().contains(each.agent()))
                         .toList();
         if (!due.isEmpty()) {
-            ControlGroup control = ControlGroups.load(input, source, targets, changed);
+            ControlGroup control = ControlGroups.load(input, source, changes, targets, changed);
             due.stream().gather(Gatherers.windowFixed(PAGE)).forEach(page -> judge(page, control));
         }
         addUnjudged();

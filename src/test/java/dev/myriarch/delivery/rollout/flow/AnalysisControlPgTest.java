@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.decision.Effect;
@@ -19,10 +20,12 @@ import dev.myriarch.lib.db.Jdbc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,5 +161,43 @@ final class AnalysisControlPgTest {
     private static AnalysisSourcePg source(ReportingFleet fleet, Rollout rollout) {
         return new AnalysisSourcePg(
                 fleet.database.database(), rollout, _ -> Optional.empty(), (_, _, _) -> List.of());
+    }
+
+    @Test
+    void theControlGroupHasHostsOfTheCanarysKindHoweverFewTheyAre() {
+        try (ReportingFleet fleet = new ReportingFleet(0, WAVES, ON, HEALTHY)) {
+            fleet.blueprint =
+                    """
+                    parameters: [{name: role, type: string, fromAttribute: role, default: web}]
+                    fragments:
+                      - name: database
+                        when: '[[ eq .params.role "db" ]]'
+                        config:
+                          exporters: {otlp_http/new: {endpoint: "https://db.example.test"}}
+                          service: {pipelines: {logs: {exporters: [otlp_http/new]}}}
+                    """;
+            fleet.commit("good", ON);
+            int webHosts = AnalysisSource.MAX_PEERS + 5;
+            for (int host = 1; host <= webHosts; host++) {
+                fleet.add(host, Map.of());
+                fleet.ownRates.put(host, Rates.IDLE);
+            }
+            for (int host = webHosts + 1; host <= webHosts + 3; host++) {
+                fleet.add(host, Map.of("role", "db"));
+            }
+            fleet.rates = _ -> HEALTHY.renamed();
+            fleet.runFor(Duration.ofSeconds(90));
+            fleet.commit("next", ON);
+            fleet.runFor(Duration.ofSeconds(20));
+            assertThat(IntStream.rangeClosed(webHosts + 1, webHosts + 3).mapToObj(fleet::runs))
+                    .containsOnlyOnce("next");
+
+            fleet.rates = _ -> Rates.UNAUTHORIZED.renamed();
+            fleet.runFor(Duration.ofMinutes(3));
+
+            assertThat(fleet.started())
+                    .contains("succeeded unproven")
+                    .doesNotContain("failed data_flow");
+        }
     }
 }
