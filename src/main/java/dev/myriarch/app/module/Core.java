@@ -146,7 +146,11 @@ public record Core(
 
     /** Each caller gets its own cache of the shared value. */
     AdmissionDelays admissionDelays() {
-        return new AdmissionDelays(new KeyValueStorePg(database(), clock()), clock());
+        return AdmissionDelays.ofOpamp(new KeyValueStorePg(database(), clock()), clock());
+    }
+
+    AdmissionDelays discardedReports() {
+        return AdmissionDelays.ofSelfTelemetry(new KeyValueStorePg(database(), clock()), clock());
     }
 
     private static Versions versions(Ground ground, Stores stores, ActiveSnapshot snapshot) {

@@ -115,7 +115,7 @@ public final class DataFlowCapability implements Capability {
                         "data-flow-reports",
                         WRITE_INTERVAL,
                         () -> queue.drain(batch -> changed(writer.write(batch)))));
-        AdmissionDelays delays = core.admissionDelays();
+        AdmissionDelays delays = core.discardedReports();
         jobs.start(
                 Job.everywhere(
                         "data-flow-discards",

@@ -159,7 +159,7 @@ public final class RolloutCapability implements Capability {
                         rollouts,
                         rollout ->
                                 new AnalysisSourcePg(core.database(), rollout, rendered, senders),
-                        admissionDelays::last,
+                        core.discardedReports()::last,
                         core.clock());
         this.checks =
                 lifecycle.add(

@@ -6,14 +6,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * When any replica last delayed an agent's connection or report, or discarded its self-telemetry.
- * It is not known whose, so every agent that is offline or late may be one of those that wait.
- * Thread-safe.
+ * When any replica last held back one kind of traffic from agents. It is not known whose, so every
+ * agent that is late with it may be one of them. Thread-safe.
  */
 public final class AdmissionDelays {
-    private static final String KEY = "opamp/admission-delayed-at";
     private static final Duration CACHED_FOR = Duration.ofSeconds(3);
 
+    private final String key;
     private final KeyValueStore store;
     private final InstantSource clock;
     private volatile Instant recorded = Instant.EPOCH;
@@ -21,15 +20,26 @@ public final class AdmissionDelays {
 
     private record Cached(Instant last, Instant until) {}
 
-    public AdmissionDelays(KeyValueStore store, InstantSource clock) {
+    private AdmissionDelays(String key, KeyValueStore store, InstantSource clock) {
+        this.key = key;
         this.store = store;
         this.clock = clock;
+    }
+
+    /** Delayed OpAMP connections and messages, which extend the timeouts of rollouts. */
+    public static AdmissionDelays ofOpamp(KeyValueStore store, InstantSource clock) {
+        return new AdmissionDelays("opamp/admission-delayed-at", store, clock);
+    }
+
+    /** Discarded self-telemetry reports, which matter only to the canary analysis. */
+    public static AdmissionDelays ofSelfTelemetry(KeyValueStore store, InstantSource clock) {
+        return new AdmissionDelays("dataflow/discarded-at", store, clock);
     }
 
     /** Shares the last delay of this replica, if it is new. One caller at a time. */
     public void record(Instant delayedAt) {
         if (delayedAt.isAfter(recorded)) {
-            store.put(KEY, delayedAt.toString().getBytes(StandardCharsets.US_ASCII));
+            store.put(key, delayedAt.toString().getBytes(StandardCharsets.US_ASCII));
             recorded = delayedAt;
         }
     }
@@ -40,7 +50,7 @@ public final class AdmissionDelays {
         Cached known = cached;
         if (!now.isBefore(known.until())) {
             Instant last =
-                    store.find(KEY)
+                    store.find(key)
                             .map(text -> Instant.parse(new String(text, StandardCharsets.US_ASCII)))
                             .orElse(Instant.EPOCH);
             known = new Cached(last, now.plus(CACHED_FOR));

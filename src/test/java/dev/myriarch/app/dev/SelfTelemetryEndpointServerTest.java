@@ -237,12 +237,12 @@ final class SelfTelemetryEndpointServerTest {
     }
 
     @Test
-    void reportThatCannotBeStoredCountsAsADelayForEveryReplica() {
+    void reportThatCannotBeStoredCountsAsDiscardedAndAsNoOpampDelay() {
         String agent = agent("unstored", credential);
         Instant before = Instant.now();
         InstantSource clock = InstantSource.system();
-        AdmissionDelays delays =
-                new AdmissionDelays(new KeyValueStorePg(DATABASE.database(), clock), clock);
+        KeyValueStorePg shared = new KeyValueStorePg(DATABASE.database(), clock);
+        AdmissionDelays delays = AdmissionDelays.ofSelfTelemetry(shared, clock);
         DATABASE.database()
                 .update(
                         "ALTER TABLE agent_flows ADD CONSTRAINT unstored CHECK (agent_id <> '%s')"
@@ -250,6 +250,7 @@ final class SelfTelemetryEndpointServerTest {
                         Jdbc.Binder.NONE);
         assertThat(status(report(agent, "unstored"))).isEqualTo(200);
         Await.until("the loss is recorded", LIMIT, () -> delays.last().isAfter(before));
+        assertThat(AdmissionDelays.ofOpamp(shared, clock).last()).isBefore(before);
     }
 
     /** There are more senders than database connections, and no report can be stored. */

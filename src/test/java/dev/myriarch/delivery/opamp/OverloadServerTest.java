@@ -226,8 +226,8 @@ class OverloadServerTest {
     void everyReplicaLearnsThatOneDelaysAgents() throws Exception {
         TestReplica replica = replica(100_000);
         KeyValueStorePg shared = new KeyValueStorePg(test.database(), clock);
-        AdmissionDelays own = new AdmissionDelays(shared, clock);
-        AdmissionDelays leaders = new AdmissionDelays(shared, clock);
+        AdmissionDelays own = AdmissionDelays.ofOpamp(shared, clock);
+        AdmissionDelays leaders = AdmissionDelays.ofOpamp(shared, clock);
         own.record(replica.server.lastAdmissionDelay());
         assertThat(leaders.last()).isEqualTo(Instant.EPOCH);
 

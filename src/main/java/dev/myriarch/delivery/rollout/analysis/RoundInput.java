@@ -9,7 +9,7 @@ import java.time.Instant;
  * The rollout as one round of the analysis sees it.
  *
  * @param wave the last wave whose targets may start; -1 before the first has begun
- * @param discardedAt when a replica last discarded or delayed reports
+ * @param discardedAt when a replica last discarded self-telemetry reports
  */
 public record RoundInput(
         Settings settings, Analysis previous, int wave, Instant discardedAt, Instant now) {

@@ -60,7 +60,7 @@ public final class AnalysisRounds {
     private record Idle(Analyzer analyzer, Instant since) {}
 
     /**
-     * @param discardedAt when a replica last discarded or delayed reports
+     * @param discardedAt when a replica last discarded self-telemetry reports
      */
     public AnalysisRounds(
             RolloutStore rollouts,
