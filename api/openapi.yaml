@@ -5784,7 +5784,7 @@ components:
           type: string
           description: >-
             unproven if no agent failed and none showed data flowing; volume_drop until an operator
-            accepts it, then accepted
+            accepts it, then accepted; failed also while another finding pauses the rollout
           enum: [pending, checking, passed, unproven, failed, volume_drop, accepted]
         text: {type: string, description: One human-readable sentence}
         findings:

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
@@ -17,6 +18,7 @@ import dev.myriarch.platform.gen.DataFlowFiguresDto;
 import dev.myriarch.platform.gen.DataFlowFindingDto;
 import dev.myriarch.platform.gen.DataFlowVolumeDto;
 import dev.myriarch.platform.gen.WaveDataFlowDto;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** A wave's data flow check in the API and the evidence. Nothing depends on the current time. */
@@ -32,7 +34,7 @@ final class DataFlowBodies {
                 .map(_ -> of(rollout, wave, policy.gates().dataFlow()));
     }
 
-    private static WaveDataFlowDto of(Rollout rollout, Rollout.Wave wave, DataFlowRules rules) {
+    static WaveDataFlowDto of(Rollout rollout, Rollout.Wave wave, DataFlowRules rules) {
         FlowSummary summary = wave.dataFlow().map(WaveFlow::summary).orElse(FlowSummary.EMPTY);
         // An accepted drop holds for the later waves that have it too.
         Optional<CheckFinding> drop =
@@ -97,8 +99,19 @@ final class DataFlowBodies {
                     "%d of %s failed the check"
                             .formatted(failed, Plural.of(failed + unproven + passed, "agent")));
         }
+        // A finding names only the first wave that has it, so it counts for the later ones too.
+        int index = rollout.waves().indexOf(wave);
+        Optional<CheckFinding> open =
+                DataFlowNotes.pausing(rollout).stream()
+                        .filter(each ->
+                                each.extent().wave() == index
+                                        || (each.extent().wave() < index && passed + unproven > 0))
+                        .min(Comparator.comparing(each -> !each.subject().code().isVolumeDrop()));
+        if (open.isPresent()) {
+            return new State(name(open.get().subject().code()), open.get().text());
+        }
         if (drop.isPresent()) {
-            return new State(drop.get().isOpen() ? "volume_drop" : "accepted", drop.get().text());
+            return new State("accepted", drop.get().text());
         }
         if (wave.counts().of(TargetStatus.VERIFYING) > 0 && rollout.state().status().isLive()) {
             return new State("checking", "waiting for reports from after the change");
@@ -113,6 +126,13 @@ final class DataFlowBodies {
         return unproven > 0
                 ? new State("unproven", "no agent showed that data flows with the change")
                 : new State("pending", "no agent has been checked");
+    }
+
+    private static String name(FindingCode pausing) {
+        if (pausing.isVolumeDrop()) {
+            return "volume_drop";
+        }
+        return pausing == FindingCode.UNPROVEN ? "unproven" : "failed";
     }
 
     private static Optional<DataFlowFiguresDto> figures(FlowSummary.Figures figures) {
