@@ -2718,8 +2718,8 @@ components:
       name: strict
       in: query
       description: |
-        For selecting the agents of an action: what would be a warning about `q` is a 400, and a built-in
-        key never matches an attribute of the same name
+        For selecting the agents of an action: what would be a warning about `q` is a 400. If a built-in
+        key is also an attribute, a listed agent must also match with the built-in key alone, and `warnings` says so
       schema: {type: boolean}
     state:
       name: state

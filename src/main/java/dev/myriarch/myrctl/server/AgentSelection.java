@@ -71,7 +71,7 @@ final class AgentSelection {
                             .formatted(search));
         }
         try (RestClient server = options.connect(cli)) {
-            List<Value> agents = select(server, search);
+            List<Value> agents = select(cli, server, search);
             confirmation.ask(
                     cli,
                     "%s %s at once (%s)"
@@ -80,13 +80,15 @@ final class AgentSelection {
         }
     }
 
-    private static List<Value> select(RestClient server, String search) {
+    private static List<Value> select(CliContext cli, RestClient server, String search) {
         // In a lenient search, a negated term with a misspelt key would select every agent.
         ResourceClient.Found found =
                 new ResourceClient(server, ResourceTable.AGENTS)
                         .list(
                                 List.of(new Parameter("q", search), ResourceClient.STRICT),
                                 MAX_AGENTS);
+        found.warnings().forEach(each -> cli.err().println("warning: " + OutputText.plain(each)));
+        cli.err().flush();
         if (found.items().isEmpty()) {
             throw CommandException.negative("no agent matches the search; nothing was done");
         }

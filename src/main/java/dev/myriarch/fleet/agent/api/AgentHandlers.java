@@ -202,7 +202,8 @@ public final class AgentHandlers {
         boolean isStrict = AgentQueries.flag(query, "strict").orElse(false);
         SearchTerms search =
                 isStrict
-                        ? SearchTerms.strict(agents.vocabulary(fleets), this::fleetsByBlueprint)
+                        ? SearchTerms.strict(
+                                agents.vocabulary(fleets), this::fleetsByBlueprint, warnings::add)
                         : lenientSearch(request, warnings::add);
         Optional<AgentQuery> wanted =
                 AgentQueries.list(

@@ -14,13 +14,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Gives a built-in key such as {@code component} its second meaning, the attribute of that name, if
  * an agent has that attribute with the searched value. A search for an attribute so keeps its
  * result when a release adds a built-in key of the same name.
+ *
+ * @param found receives each key that gets a second meaning
  */
-record AmbiguousKeys(AgentVocabulary vocabulary) {
+record AmbiguousKeys(AgentVocabulary vocabulary, Consumer<String> found) {
     /** These never named an attribute in a release. A new built-in key does not belong here. */
     private static final Set<String> ONLY_BUILT_IN =
             Set.of(
@@ -72,9 +75,11 @@ record AmbiguousKeys(AgentVocabulary vocabulary) {
                             ComparisonResolver.ATTRIBUTE_PREFIX + term.key(), "=", term.value()));
         }
         List<SearchExpression> builtIn = List.copyOf(terms);
-        return vocabulary.anyMatches(new AgentCondition.Any(conditions))
-                ? List.of(new Either(new And(builtIn), new Or(attributes)))
-                : builtIn;
+        if (!vocabulary.anyMatches(new AgentCondition.Any(conditions))) {
+            return builtIn;
+        }
+        found.accept(terms.getFirst().key());
+        return List.of(new Either(new And(builtIn), new Or(attributes)));
     }
 
     private static boolean isAmbiguous(Comparison term) {

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Narrows a query by the text of a search. Terms side by side must all hold, except that an agent
@@ -27,11 +26,13 @@ import java.util.function.UnaryOperator;
  */
 public final class SearchTerms {
     private final ComparisonResolver resolver;
-    private final UnaryOperator<SearchExpression> meanings;
+    private final AmbiguousKeys ambiguous;
+    private final boolean isStrict;
 
-    private SearchTerms(ComparisonResolver resolver, UnaryOperator<SearchExpression> meanings) {
+    private SearchTerms(ComparisonResolver resolver, AmbiguousKeys ambiguous, boolean isStrict) {
         this.resolver = resolver;
-        this.meanings = meanings;
+        this.ambiguous = ambiguous;
+        this.isStrict = isStrict;
     }
 
     /**
@@ -47,17 +48,30 @@ public final class SearchTerms {
             Consumer<String> warnings) {
         return new SearchTerms(
                 new ComparisonResolver(vocabulary, blueprints, warnings),
-                new AmbiguousKeys(vocabulary)::withBothMeanings);
+                new AmbiguousKeys(vocabulary, _ -> {}),
+                false);
     }
 
     /**
-     * For selecting the agents of an action: every mistake is an error, and a key has one meaning.
+     * For selecting the agents of an action: every mistake is an error. The result has only agents
+     * that the list shows and that also match if every key is read as built in.
+     *
+     * @param warnings receives one for each key with two meanings
      */
     public static SearchTerms strict(
-            AgentVocabulary vocabulary, Supplier<Map<String, List<String>>> blueprints) {
+            AgentVocabulary vocabulary,
+            Supplier<Map<String, List<String>>> blueprints,
+            Consumer<String> warnings) {
         return new SearchTerms(
                 new ComparisonResolver(vocabulary, blueprints, SearchParser.strict()),
-                UnaryOperator.identity());
+                new AmbiguousKeys(vocabulary, key -> warnings.accept(twoMeanings(key))),
+                true);
+    }
+
+    private static String twoMeanings(String key) {
+        return ("%s is a search key and an attribute; an action takes only listed agents that also"
+                        + " match with the search key alone; write %s%s for the attribute")
+                .formatted(key, ComparisonResolver.ATTRIBUTE_PREFIX, key);
     }
 
     /**
@@ -67,10 +81,28 @@ public final class SearchTerms {
      * @throws MyriarchException for a text that is rejected, with a suggestion
      */
     public AgentQuery narrow(AgentQuery query, String text) {
-        SearchExpression search = meanings.apply(SearchParser.parse(text, resolver.mistakes()));
+        SearchExpression written = SearchParser.parse(text, resolver.mistakes());
+        List<SearchExpression> listed = parts(ambiguous.withBothMeanings(written));
+        AgentQuery narrowed = narrow(query, listed);
+        if (!isStrict) {
+            return narrowed;
+        }
+        List<Resolved> builtInOnly =
+                parts(written).stream()
+                        .filter(part -> !listed.contains(part))
+                        .map(this::resolved)
+                        .toList();
+        return narrowed.where(grouped(builtInOnly));
+    }
+
+    private static List<SearchExpression> parts(SearchExpression search) {
+        return search instanceof And and ? and.parts() : List.of(search);
+    }
+
+    private AgentQuery narrow(AgentQuery query, List<SearchExpression> parts) {
         AgentQuery narrowed = query;
         List<Resolved> rest = new ArrayList<>();
-        for (SearchExpression part : search instanceof And and ? and.parts() : List.of(search)) {
+        for (SearchExpression part : parts) {
             Resolved term = resolved(part);
             Optional<Filter> filter = term.asFilter(query.wanted());
             if (filter.isPresent()) {

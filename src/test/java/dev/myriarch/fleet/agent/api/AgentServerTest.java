@@ -168,6 +168,16 @@ final class AgentServerTest {
     }
 
     @Test
+    void aStrictListLeavesOutAnAgentExcludedByAnAttributeAndSaysWhy() throws Exception {
+        listed(2, "lab-2", Map.of("component", "api"), "a", 2);
+        listed(3, "lab-3", Map.of(), "a", 3);
+        String path = "/agents?strict=true&q=lab-*+-component%3Dapi";
+
+        assertThat(hosts(path)).containsExactly("lab-3");
+        assertThat(server.get(path).body()).contains("write attr.component for the attribute");
+    }
+
+    @Test
     void aSearchNarrowsListFacetsAndMapAndAMistakeIsAWarning() throws Exception {
         listed(2, "chi-2", Map.of(), "a", 2);
         listed(3, "chi-3", Map.of(), "b", 3);

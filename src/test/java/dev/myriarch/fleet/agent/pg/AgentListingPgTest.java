@@ -113,7 +113,7 @@ class AgentListingPgTest {
 
         Query text(String value) {
             query =
-                    SearchTerms.strict(STORE.vocabulary(query.fleets()), Map::of)
+                    SearchTerms.strict(STORE.vocabulary(query.fleets()), Map::of, _ -> {})
                             .narrow(query, value);
             return this;
         }

@@ -160,6 +160,40 @@ class AgentSearchPgTest {
                     fleet=core                         | kochi-1
                     """)
     void inAListABuiltInKeyAlsoMatchesTheAttributeOfItsName(String text, String hosts) {
+        withAttributesNamedLikeKeys(() ->
+                assertThat(listed(text, warning -> fail(warning)))
+                        .containsExactlyInAnyOrder(hosts.split(" ", -1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    lab -receiver=nginx                 |                | receiver
+                    host=rack-7                         |                | host
+                    receiver=nginx                      | chi-1 chi-2    | receiver
+                    -receiver=nginx                     | KÖLN-1 kochi-1 | receiver
+                    *-1 OR host!=rack-7 fleet=""        | chi-1 KÖLN-1 kochi-1 | host
+                    NOT (host=rack-7 OR chi)            | KÖLN-1         | host
+                    host=rack-7 host=chi-1 host=chi-2   | chi-1 chi-2    | host
+                    """)
+    void anActionTakesOnlyListedAgentsThatAlsoMatchTheBuiltInKey(
+            String text, String hosts, String key) {
+        withAttributesNamedLikeKeys(() -> {
+            List<String> warnings = new ArrayList<>();
+            AgentQuery all = AgentQuery.all();
+            SearchTerms strict =
+                    SearchTerms.strict(STORE.vocabulary(all.fleets()), Map::of, warnings::add);
+            assertThat(hosts(strict.narrow(all, text)))
+                    .containsExactlyInAnyOrder(hosts == null ? new String[0] : hosts.split(" ", -1))
+                    .isSubsetOf(listed(text, warning -> fail(warning)));
+            assertThat(warnings).singleElement().asString().contains("write attr." + key);
+            assertThat(found("attr.%s=*".formatted(key))).containsExactly("lab");
+        });
+    }
+
+    private static void withAttributesNamedLikeKeys(Runnable check) {
         Map<String, String> own = Map.of("host.name", "lab", "site.name", "a.c (x)");
         Map<String, String> more = new HashMap<>(own);
         more.putAll(
@@ -176,9 +210,7 @@ class AgentSearchPgTest {
                         "core"));
         describe(5, "nightly", more);
         try {
-            assertThat(listed(text, warning -> fail(warning)))
-                    .containsExactlyInAnyOrder(hosts.split(" ", -1));
-            assertThat(found("receiver=nginx")).as("in an action").containsOnly("chi-1", "chi-2");
+            check.run();
         } finally {
             describe(5, "nightly", own);
         }
@@ -326,7 +358,10 @@ class AgentSearchPgTest {
     }
 
     private static AgentQuery search(AgentQuery query, String text) {
-        return SearchTerms.strict(STORE.vocabulary(query.fleets()), () -> BLUEPRINTS)
+        return SearchTerms.strict(
+                        STORE.vocabulary(query.fleets()),
+                        () -> BLUEPRINTS,
+                        warning -> fail(warning))
                 .narrow(query, text);
     }
 
