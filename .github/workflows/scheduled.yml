@@ -31,6 +31,10 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with:
+          go-version-file: src/test/go/go.mod # the runner's own Go is too old for the collector
+          cache: false
       - name: Programs that the checks use
         run: |
           sudo apt-get update -qq
