@@ -183,7 +183,10 @@ ensure_built() {
     ! command -v flock >/dev/null || flock 9
     if outdated; then
       started=$(mktemp)
-      build_step "building the web UI" "$root/scripts/tools/build-web"
+      case "$(uname -s)" in
+        MINGW* | MSYS* | CYGWIN*) ;; # Windows gets only the updater, which has no UI.
+        *) build_step "building the web UI" "$root/scripts/tools/build-web" ;;
+      esac
       build_step "compiling the server (a minute or two)" \
         maven -q package -DskipUi=true -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}"
       mv "$started" "$root/target/.built"
