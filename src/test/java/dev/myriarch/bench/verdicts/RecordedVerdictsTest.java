@@ -18,16 +18,15 @@ class RecordedVerdictsTest {
 
     @TestFactory
     Stream<DynamicTest> everyRecordedChangeGetsTheRightVerdict() throws IOException {
-        List<Case> recorded =
-                Case.all().stream()
-                        .filter(each ->
-                                Files.exists(CaseRecording.file(CaseRecording.DIRECTORY, each)))
-                        .toList();
+        List<Case> recorded = Case.all().stream().filter(Case::isRecorded).toList();
         try (Stream<Path> files = Files.list(CaseRecording.DIRECTORY)) {
-            assertThat(recorded)
-                    .as("every recording has a case")
+            assertThat(files)
+                    .as("the recordings of all cases, and no others")
                     .isNotEmpty()
-                    .hasSize((int) files.count());
+                    .containsExactlyInAnyOrderElementsOf(
+                            recorded.stream()
+                                    .map(each -> CaseRecording.file(CaseRecording.DIRECTORY, each))
+                                    .toList());
         }
         return recorded.stream()
                 .map(change -> DynamicTest.dynamicTest(change.name(), () -> replay(change)));
