@@ -3,23 +3,26 @@ package dev.myriarch.delivery.rollout.analysis.generated;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.Analyzer;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
-import dev.myriarch.delivery.rollout.check.Analysis;
-import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import dev.myriarch.delivery.rollout.analysis.RoundResult;
 import dev.myriarch.platform.domain.AgentId;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * The command behind {@code scripts/bench/analysis cpu}: rounds that judge every agent of a
- * completed rollout. The reports are in memory, so loading them from PostgreSQL is not included.
+ * The command behind {@code scripts/bench/analysis cpu}: the CPU of all rounds in each report
+ * interval of a rollout, and of five minutes after it. The reports are in memory, so loading them
+ * from PostgreSQL is not included.
  */
 final class CostBenchmark {
-    private static final int ROUNDS = 7;
+    private final Map<Long, LongSummaryStatistics> millisByInterval = new TreeMap<>();
 
     private CostBenchmark() {}
 
@@ -28,39 +31,41 @@ final class CostBenchmark {
      */
     public static void main(String[] arguments) {
         int agents = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 5_000;
-        Scenario scenario = scenario(agents);
-        GeneratedFleet fleet = new GeneratedFleet(scenario);
-        List<AgentId> all = fleet.targets().stream().map(AnalyzedTarget::agent).toList();
-        all.forEach(fleet::start);
+        CostBenchmark benchmark = new CostBenchmark();
+        GeneratedRollout.Result result =
+                new GeneratedRollout(scenario(agents), benchmark::timed).run(Duration.ofMinutes(5));
+        benchmark.millisByInterval.forEach((interval, rounds) ->
+                System.out.printf(
+                        Locale.ROOT,
+                        "interval %d: %d ms of CPU in %d rounds%n",
+                        interval,
+                        rounds.getSum(),
+                        rounds.getCount()));
+        System.out.printf(
+                Locale.ROOT,
+                "%,d agents: %s after %.0f s%n",
+                agents,
+                result.end(),
+                result.seconds());
+    }
+
+    private Function<RoundInput, RoundResult> timed(GeneratedFleet fleet) {
         Analyzer analyzer = new Analyzer(fleet, true);
-        Duration interval = Duration.ofSeconds(Scenario.INTERVAL);
-        RoundInput.Settings settings =
-                new RoundInput.Settings(
-                        DataFlowRules.DEFAULT, interval, interval, RoundInput.Mode.WATCH);
+        List<AgentId> all = fleet.targets().stream().map(AnalyzedTarget::agent).toList();
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        for (int round = 0; round < ROUNDS; round++) {
-            double time = 600 + round * Scenario.INTERVAL;
-            fleet.setTime(time);
+        return input -> {
             // Generates the reports, which must not count.
             var _ = fleet.flows(all);
-            Instant now = Scenario.at(time);
             long before = threads.getCurrentThreadCpuTime();
-            var _ =
-                    analyzer.run(
-                            new RoundInput(
-                                    settings,
-                                    Analysis.begin(now, List.of()),
-                                    0,
-                                    Instant.EPOCH,
-                                    now));
-            long millis = (threads.getCurrentThreadCpuTime() - before) / 1_000_000;
-            System.out.printf(
-                    Locale.ROOT,
-                    "round %d: %d ms of CPU for %,d agents%n",
-                    round + 1,
-                    millis,
-                    agents);
-        }
+            RoundResult result = analyzer.run(input);
+            millisByInterval
+                    .computeIfAbsent(
+                            Duration.between(Scenario.at(0), input.now()).toSeconds()
+                                    / Scenario.INTERVAL,
+                            _ -> new LongSummaryStatistics())
+                    .accept((threads.getCurrentThreadCpuTime() - before) / 1_000_000);
+            return result;
+        };
     }
 
     /** A harmless version for the first generated fleet that has three sources. */
@@ -73,6 +78,12 @@ final class CostBenchmark {
                         .orElseThrow();
         Change change = Change.draw(new Draws(0), ChangeKind.NEW_VERSION, pipelines);
         return new Scenario(
-                0, agents, 1, Scenario.Policy.ALL.getFirst(), pipelines, change, Disturbances.NONE);
+                0,
+                agents,
+                1,
+                new Scenario.Policy(List.of(0, 10, 100), 120, Integer.MAX_VALUE),
+                pipelines,
+                change,
+                Disturbances.NONE);
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Runs one scenario through the real {@link Analyzer}. It stands in for the engine: it starts the
@@ -26,7 +27,7 @@ final class GeneratedRollout {
 
     private final Scenario scenario;
     private final GeneratedFleet fleet;
-    private final Analyzer analyzer;
+    private final Function<RoundInput, RoundResult> analyzer;
     private final List<WaveTime> waves = new ArrayList<>();
     private Analysis analysis = Analysis.begin(Scenario.at(0), List.of());
     private double now;
@@ -67,9 +68,15 @@ final class GeneratedRollout {
     record WaveTime(int wave, int agents, double extraIntervals) {}
 
     GeneratedRollout(Scenario scenario) {
+        this(scenario, fleet -> new Analyzer(fleet, scenario.change().isVersion())::run);
+    }
+
+    GeneratedRollout(
+            Scenario scenario,
+            Function<GeneratedFleet, Function<RoundInput, RoundResult>> newAnalyzer) {
         this.scenario = scenario;
         fleet = new GeneratedFleet(scenario);
-        analyzer = new Analyzer(fleet, scenario.change().isVersion());
+        analyzer = newAnalyzer.apply(fleet);
     }
 
     private static boolean isAboutFault(Change change, CheckFinding finding, double time) {
@@ -95,7 +102,7 @@ final class GeneratedRollout {
 
     private void round(RoundInput.Mode mode) {
         fleet.setTime(now);
-        RoundResult result = analyzer.run(input(mode));
+        RoundResult result = analyzer.apply(input(mode));
         analysis = result.analysis();
         result.targets().forEach(fleet::apply);
     }
