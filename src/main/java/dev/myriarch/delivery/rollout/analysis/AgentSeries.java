@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
@@ -129,7 +130,7 @@ final class AgentSeries {
             long to = sample.to().toEpochMilli();
             double seconds = (to - from) / 1000.0;
             double amount = value(metric.field(), sample, own[index]) * seconds;
-            if (metric.field() == SeriesKey.Field.LOSS) {
+            if (metric.field().unit == Measurement.Unit.PERCENT) {
                 boolean isIdle = amount == 0 && items(own[index]) == 0;
                 points.add(new Series.Point(from, to, amount, isIdle ? 0 : seconds));
             } else if (metric.per().isEmpty()) {
@@ -152,6 +153,7 @@ final class AgentSeries {
         return switch (field) {
             case ITEMS -> items(figures);
             case LOSS -> 100 * DroppingRule.heldShare(figures);
+            case PASSED -> figures.accepted() > 0 ? 100 * figures.sent() / figures.accepted() : 0;
             case QUEUE -> figures.isBatching() ? 0 : figures.queueSize();
             case MEMORY -> sample.figures().memoryBytes();
             case CPU -> sample.figures().cpu();

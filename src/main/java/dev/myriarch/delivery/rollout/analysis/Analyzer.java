@@ -32,16 +32,11 @@ public final class Analyzer {
     public RoundResult run(RoundInput input) {
         List<AnalyzedTarget> targets = source.targets();
         changes.sort(targets.stream().map(AnalyzedTarget::configs).toList());
-        boolean isMidWave =
-                input.wave() <= input.previous().release().throughWave()
-                        && targets.stream()
-                                .anyMatch(each ->
-                                        each.wave() <= input.wave() && each.status().isOpen());
         Round round = new Round(input, source, changes, targets);
         RoundResult result =
                 round.run(
                         settled.filter(each ->
-                                isMidWave
+                                !input.isWatch()
                                         && each.agents().size() > SMALL
                                         && input.now()
                                                 .isBefore(each.at().plus(input.intervals(1)))));

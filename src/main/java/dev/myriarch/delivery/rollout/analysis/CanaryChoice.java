@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -27,6 +28,9 @@ public record CanaryChoice(Map<AgentId, Integer> ranks, boolean losesTelemetry) 
     private static final int BEST = 0;
     private static final int ORDINARY = 1;
     private static final int IDLE = 2;
+
+    /** Items a second with which a loss of a few percent shows in every report. */
+    private static final double ENOUGH_ITEMS = 10;
 
     public CanaryChoice {
         ranks = Map.copyOf(ranks);
@@ -51,7 +55,7 @@ public record CanaryChoice(Map<AgentId, Integer> ranks, boolean losesTelemetry) 
         DistinctChanges changes = new DistinctChanges(rendered, keepsConfiguration);
         changes.sort(List.copyOf(agents.values()));
         Map<AgentId, Integer> ranks = new HashMap<>();
-        Map<String, Map.Entry<AgentId, Long>> best = new HashMap<>();
+        Map<String, Map.Entry<AgentId, Double>> best = new HashMap<>();
         boolean losesTelemetry = false;
         for (Map.Entry<AgentId, Configs> agent : agents.entrySet()) {
             DistinctChanges.Distinct change = changes.of(agent.getValue());
@@ -62,7 +66,7 @@ public record CanaryChoice(Map<AgentId, Integer> ranks, boolean losesTelemetry) 
             ranks.put(agent.getKey(), parts > 0 ? ORDINARY : IDLE);
             best.merge(
                     change.key(),
-                    Map.entry(agent.getKey(), parts),
+                    Map.entry(agent.getKey(), parts + volume(reports) / 2),
                     (known, next) -> next.getValue() > known.getValue() ? next : known);
             losesTelemetry |=
                     !reports.isEmpty()
@@ -70,8 +74,14 @@ public record CanaryChoice(Map<AgentId, Integer> ranks, boolean losesTelemetry) 
                             && scope.kind() == ChangeScope.Kind.CONFIGURATION;
         }
         best.values().stream()
-                .filter(each -> each.getValue() > 0)
+                .filter(each -> each.getValue() >= 1)
                 .forEach(each -> ranks.put(each.getKey(), BEST));
         return new CanaryChoice(ranks, losesTelemetry);
+    }
+
+    /** From 0 to 1. A host with more than enough is no better, and has more to lose. */
+    private static double volume(AgentSeries reports) {
+        SeriesKey exported = SeriesKey.items(Set.copyOf(ChangeScope.exporters(reports)));
+        return Math.min(1, reports.series(exported).mean() / ENOUGH_ITEMS);
     }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What a change touches on an agent, and so what there is to compare and to prove. Equal for agents
@@ -93,6 +94,22 @@ record ChangeScope(
     /** The names of a component before and after the change. */
     Set<ComponentSignal> keys(ComponentSignal key) {
         return endpoint(key).map(Endpoint::keys).orElseGet(() -> Set.of(key));
+    }
+
+    /** All receivers, with their old and new names. */
+    Set<ComponentSignal> receivers() {
+        return endpoints.stream()
+                .filter(each -> !each.isExporter())
+                .flatMap(each -> each.keys().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the change alters the settings or the code of one of these components. */
+    boolean changes(Set<ComponentSignal> keys) {
+        return kind == Kind.PROCESS
+                || keys.stream()
+                        .flatMap(key -> endpoint(key).stream())
+                        .anyMatch(each -> each.fate() == Fate.CHANGED);
     }
 
     /** Whether the reports after the change show that a part works. */

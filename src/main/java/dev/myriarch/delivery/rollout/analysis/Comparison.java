@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /**
  * Compares one series after a change with the same series before it. A deviation must be beyond the
  * policy's limit in every part of its period, and outside the range that the series had in periods
- * of the same length before. Pure.
+ * of the same length before. A level that the series had reached by the change is none. Pure.
  *
  * @param interval milliseconds between two reports
  * @param minFactor a mean below this share of the expected one is a fall; 0 for no limit
@@ -30,7 +30,7 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
     private static final double IDLE = 0.05;
 
     /** Two levels that differ by less than this factor are alike. */
-    private static final double ALIKE = 1.5;
+    static final double ALIKE = 1.5;
 
     /** Standard deviations of a Poisson count: few items halve by chance. */
     private static final double COUNT_DEVIATIONS = 3;
@@ -82,7 +82,8 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
                         && isBeyondLimit(isFall ? parts.high() : parts.low(), expected, isFall);
         Series measured = hasLasted ? period : latest;
         Series.Range usual = usual(before, measured, length);
-        if (isFall && usual.low() > 0 && measured.mean() >= usual.low() * scale) {
+        if ((isFall && usual.low() > 0 && measured.mean() >= usual.low() * scale)
+                || isAlike(before.last(cycle).mean(), measured.mean())) {
             return Optional.empty();
         }
         boolean isUnusual =
@@ -97,6 +98,10 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         return Optional.of(
                 new Deviation(
                         measured.mean() / expected, certainty, recent.period(), measured.period()));
+    }
+
+    private static boolean isAlike(double one, double other) {
+        return one < ALIKE * other && other < ALIKE * one;
     }
 
     /**

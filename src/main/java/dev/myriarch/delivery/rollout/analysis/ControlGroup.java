@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.FlowSample;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +37,17 @@ final class ControlGroup {
      * @param hasPassed it is a target that has succeeded
      */
     record Peer(
-            AgentSeries all, AgentSeries stable, boolean hasPassed, List<CollectorLogEntry> logs) {}
+            AgentSeries all, AgentSeries stable, boolean hasPassed, List<CollectorLogEntry> logs) {
+        /** A changed agent, as the unchanged one that it was until then. */
+        Peer beforeChange() {
+            List<FlowSample> samples = all.samples();
+            return new Peer(
+                    AgentSeries.NONE,
+                    new AgentSeries(samples.subList(0, samples.size() - stable.samples().size())),
+                    false,
+                    List.of());
+        }
+    }
 
     /**
      * @param weight how many agents of the fleet each peer stands for
@@ -74,6 +85,14 @@ final class ControlGroup {
                 remembered(List.of("unchanged", question), () -> share(unchanged, has));
         if (control.isPresent()) {
             return control.get() >= COMMON ? Shared.UNCHANGED : Shared.NO;
+        }
+        // Their reports end within the period, so they can show a problem, and not rule it out.
+        if (remembered(
+                        List.of("until changed", question),
+                        () -> share(changed, has.compose(Peer::beforeChange)))
+                .filter(share -> share >= COMMON)
+                .isPresent()) {
+            return Shared.UNCHANGED;
         }
         // A succeeded target is among the passed agents, and may be the only one.
         return remembered(List.of("passed", question), () -> share(passed(), has))

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Fate;
 import dev.myriarch.delivery.rollout.analysis.Comparison.Deviation;
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
 import java.time.Duration;
@@ -53,17 +52,21 @@ record ControlledComparison(RoundInput round, ControlGroup control) {
 
     /**
      * Traffic that changed together with the configuration counts without a control group. Later on
-     * it may be the time of day, unless a changed component has none at all and others have some.
+     * it may be the time of day, unless a changed component has none at all and others have some,
+     * or the CPU has risen without the input.
      */
     private boolean holdsWithoutControl(Observation seen, SeriesKey metric, Deviation own) {
         if (seen.isFirstJudgement()
                 && own.after().from() - own.before().to() <= MAX_UNCONTROLLED.toMillis()) {
             return true;
         }
+        if (metric.equals(SeriesKey.CPU)) {
+            SeriesKey input = SeriesKey.items(seen.scope().receivers());
+            return seen.after().series(input).over(own.after()).mean()
+                    <= Comparison.ALIKE * seen.before().series(input).over(own.before()).mean();
+        }
         return own.factor() == 0
-                && metric.keys().stream()
-                        .flatMap(key -> seen.scope().endpoint(key).stream())
-                        .anyMatch(each -> each.fate() == Fate.CHANGED)
+                && seen.scope().changes(metric.keys())
                 && control.mean(metric, own.after()).orElse(1.0) > 0;
     }
 }

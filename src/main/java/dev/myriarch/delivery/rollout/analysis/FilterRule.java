@@ -21,16 +21,20 @@ record FilterRule(RoundInput round) {
     /** Close to the limit, two findings for one cause are better than none. */
     private static final double MARGIN = 0.8;
 
-    List<Symptom> of(Observation seen) {
+    /**
+     * @param levels what {@link LevelRules} has found
+     */
+    List<Symptom> of(Observation seen, List<Symptom> levels) {
         return seen.baseline().isEmpty()
                 ? List.of()
                 : seen.scope().filters().stream()
-                        .flatMap(filter -> symptom(seen, filter).stream())
+                        .flatMap(filter -> symptom(seen, filter, levels).stream())
                         .distinct()
                         .toList();
     }
 
-    private Optional<Symptom> symptom(Observation seen, ChangeScope.Filter filter) {
+    private Optional<Symptom> symptom(
+            Observation seen, ChangeScope.Filter filter, List<Symptom> levels) {
         double maxDrop = round.rules().maxVolumeDropPercent() / 100.0;
         Series before = passed(seen.before(), filter.earlier());
         Series after = passed(seen.after(), Set.of(filter.name()));
@@ -44,10 +48,17 @@ record FilterRule(RoundInput round) {
         double expected = before.over(fall.get().before()).mean();
         Series now = after.over(fall.get().after());
         double discarded = (expected - now.mean()) * now.base() * 1000 / (double) now.span();
-        if (filter.exporters().stream()
-                .anyMatch(each -> showsAt(seen, each, discarded / maxDrop))) {
-            return Optional.empty();
-        }
+        // One cause is one finding. This fall is still named, so that an open finding about it
+        // stays.
+        boolean isLeftToExporter =
+                filter.exporters().stream()
+                                .anyMatch(each -> showsAt(seen, each, discarded / maxDrop))
+                        || levels.stream()
+                                .anyMatch(each ->
+                                        each.isAbout(filter.exporters())
+                                                && each.subject().code() == FindingCode.OUTPUT_FELL
+                                                && (each.isCertain()
+                                                        || each.grade() == Grade.SUSPECTED));
         // A job may have items in only one report, and then there is no further one to wait for.
         boolean isCertain =
                 fall.get().certainty() == Certainty.CERTAIN
@@ -56,7 +67,9 @@ record FilterRule(RoundInput round) {
         return Optional.of(
                 new Symptom(
                         Subject.of(FindingCode.OUTPUT_FELL, filter.name()),
-                        isCertain ? Grade.PAUSE : Grade.SUSPECTED,
+                        isLeftToExporter
+                                ? Grade.UNCLEAR
+                                : isCertain ? Grade.PAUSE : Grade.SUSPECTED,
                         "%s passes on %s of the %s of its pipeline, where %s got through before"
                                 .formatted(
                                         filter.name().component().id(),
@@ -64,7 +77,12 @@ record FilterRule(RoundInput round) {
                                         filter.name().signal().text(),
                                         Figures.percent(expected)),
                         fall.get().after().start(),
-                        Optional.empty()));
+                        Optional.of(
+                                new Symptom.Chart(
+                                        SeriesKey.of(SeriesKey.Field.PASSED, Set.of(filter.name())),
+                                        100 * expected,
+                                        100 * now.mean(),
+                                        fall.get().factor()))));
     }
 
     /** Whether the exporter had so few items that {@link LevelRules} reports their fall. */

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 final class Findings {
     private static final int MAX_FINDINGS = 50;
     private static final int MAX_POINTS = 40;
+    private static final int SMOOTHING = 4;
     private static final int ID_BYTES = 4;
 
     private Findings() {}
@@ -90,9 +91,18 @@ final class Findings {
                                         rounded(point.value()),
                                         control.mean(
                                                         chart.metric(),
-                                                        new Series.Period(point.from(), point.to()))
+                                                        controlPeriod(chart, point, round))
                                                 .map(Findings::rounded)))
                         .toList());
+    }
+
+    /**
+     * Other agents have their scrapes and batches in other reports, so their items are averaged.
+     */
+    private static Series.Period controlPeriod(
+            Symptom.Chart chart, Series.Point point, RoundInput round) {
+        long length = chart.metric().field() == SeriesKey.Field.ITEMS ? round.millis(SMOOTHING) : 0;
+        return new Series.Period(Math.min(point.from(), point.to() - length), point.to());
     }
 
     private static double rounded(double value) {

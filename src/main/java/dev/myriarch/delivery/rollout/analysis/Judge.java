@@ -10,13 +10,17 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /** Applies all rules to one changed agent, and decides whether its evidence is enough. Pure. */
 record Judge(RoundInput round, ControlGroup control) {
@@ -45,12 +49,12 @@ record Judge(RoundInput round, ControlGroup control) {
 
         Set<String> shown = new HashSet<>();
         Set<String> missed = new HashSet<>();
+        Map<String, FlowSummary.Group> doubts = new LinkedHashMap<>();
         boolean awaitsTraffic = false;
         for (Part part : seen.scope().parts()) {
-            if (silence.isEmpty()
-                    && !round.hasDiscarded()
-                    && seen.baseline().isPresent()
-                    && isShown(seen, part, symptoms)) {
+            Optional<FlowSummary.Group> doubt = doubt(seen, part, symptoms);
+            doubt.ifPresent(each -> doubts.put(part.name(), each));
+            if (doubt.isEmpty() && seen.scope().isShown(part, seen.after())) {
                 shown.add(part.name());
             } else if (seen.scope().canShow(part, seen.before())) {
                 missed.add(part.name());
@@ -79,40 +83,64 @@ record Judge(RoundInput round, ControlGroup control) {
             result = shown.isEmpty() ? CheckResult.INCONCLUSIVE : CheckResult.PASSED;
         }
         return new Judgement(
-                result, symptoms, shown, missed, isYoung, summary(seen, result, symptoms));
+                result,
+                symptoms,
+                shown,
+                missed,
+                doubts,
+                isYoung,
+                summary(seen, result, symptoms, doubts.values()));
     }
 
     private List<Symptom> ofReports(Observation seen) {
         List<Symptom> losses = new LossRules(round, control).of(seen);
         List<Symptom> errors = new ArrayList<>(losses);
         errors.addAll(new LogRules(round, control).of(seen, losses));
-        List<Symptom> all = new ArrayList<>(errors);
-        all.addAll(new FilterRule(round).of(seen));
-        all.addAll(
+        List<Symptom> levels =
                 new LevelRules(round, control)
                         .of(
                                 seen,
                                 errors.stream()
                                         .filter(each ->
                                                 each.subject().code() != FindingCode.NEW_WARNING)
-                                        .toList()));
-        return all;
+                                        .toList());
+        return Stream.of(errors, new FilterRule(round).of(seen, levels), levels)
+                .flatMap(List::stream)
+                .toList();
     }
 
-    /** A component with data loss, whatever its cause, or with an unclear fall proves nothing. */
-    private static boolean isShown(Observation seen, Part part, List<Symptom> symptoms) {
+    /** Why the reports prove nothing about a part, even if items went through it. */
+    private Optional<FlowSummary.Group> doubt(Observation seen, Part part, List<Symptom> symptoms) {
         Set<ComponentSignal> keys =
                 new HashSet<>(
                         part.equals(Part.ANY)
                                 ? ChangeScope.exporters(seen.after())
                                 : part.exporters());
         keys.addAll(part.exporters().isEmpty() ? part.receivers() : Set.of());
-        return seen.scope().isShown(part, seen.after())
-                && symptoms.stream()
-                        .noneMatch(each -> each.isExcused() && each.isAbout(keys) && isLoss(each))
-                && symptoms.stream()
-                        .filter(each -> each.isAbout(keys) || each.isAbout(part.receivers()))
-                        .noneMatch(Symptom::isUnclearFall);
+        for (Symptom each : symptoms) {
+            if (each.isSilence() || (isLoss(each) && each.isAbout(keys))) {
+                return Optional.of(group(seen, released(each), each.text()));
+            }
+        }
+        for (Symptom each : symptoms) {
+            if (each.isUnclearFall() && (each.isAbout(keys) || each.isAbout(part.receivers()))) {
+                return Optional.of(group(seen, FlowFinding.NO_TRAFFIC, each.text()));
+            }
+        }
+        if (round.hasDiscarded()) {
+            return Optional.of(
+                    group(
+                            seen,
+                            FlowFinding.NO_REPORTS,
+                            "the server was overloaded and discarded reports"));
+        }
+        return seen.baseline().isEmpty()
+                ? Optional.of(
+                        group(
+                                seen,
+                                FlowFinding.NO_REPORTS,
+                                "there are no reports from before the change to compare with"))
+                : Optional.empty();
     }
 
     private static boolean isLoss(Symptom symptom) {
@@ -153,10 +181,11 @@ record Judge(RoundInput round, ControlGroup control) {
                 .plus(Observation.STORE_DELAY);
     }
 
-    private FlowSummary.Group summary(
-            Observation seen, CheckResult result, List<Symptom> symptoms) {
-        List<String> hosts =
-                seen.target().host().isEmpty() ? List.of() : List.of(seen.target().host());
+    private static FlowSummary.Group summary(
+            Observation seen,
+            CheckResult result,
+            List<Symptom> symptoms,
+            Collection<FlowSummary.Group> doubts) {
         Optional<Symptom> decisive =
                 symptoms.stream()
                         .filter(each ->
@@ -166,30 +195,20 @@ record Judge(RoundInput round, ControlGroup control) {
                                         || (result != CheckResult.PASSED && isLoss(each)))
                         .findFirst();
         if (decisive.isPresent()) {
-            return new FlowSummary.Group(released(decisive.get()), 1, hosts, decisive.get().text());
+            return group(seen, released(decisive.get()), decisive.get().text());
         }
         if (result == CheckResult.PASSED) {
-            return new FlowSummary.Group(FlowFinding.FLOWING, 1, hosts, FlowFinding.FLOWING_TEXT);
+            return group(seen, FlowFinding.FLOWING, FlowFinding.FLOWING_TEXT);
         }
-        Optional<Symptom> unclear = symptoms.stream().filter(Symptom::isUnclearFall).findFirst();
-        if (unclear.isPresent()) {
-            return new FlowSummary.Group(FlowFinding.NO_TRAFFIC, 1, hosts, unclear.get().text());
-        }
-        if (round.hasDiscarded()) {
-            return new FlowSummary.Group(
-                    FlowFinding.NO_REPORTS,
-                    1,
-                    hosts,
-                    "the server was overloaded and discarded reports");
-        }
-        return seen.baseline().isEmpty()
-                ? new FlowSummary.Group(
-                        FlowFinding.NO_REPORTS,
-                        1,
-                        hosts,
-                        "there are no reports from before the change to compare with")
-                : new FlowSummary.Group(
-                        FlowFinding.NO_TRAFFIC, 1, hosts, "no data went through what changed");
+        return doubts.stream()
+                .findFirst()
+                .orElseGet(() ->
+                        group(seen, FlowFinding.NO_TRAFFIC, "no data went through what changed"));
+    }
+
+    private static FlowSummary.Group group(Observation seen, FlowFinding finding, String text) {
+        String host = seen.target().host();
+        return new FlowSummary.Group(finding, 1, host.isEmpty() ? List.of() : List.of(host), text);
     }
 
     /** The closest of the codes that a wave's summary has. */

@@ -1,10 +1,9 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.check.CheckResult;
-import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,6 +13,7 @@ import java.util.Set;
  * @param symptoms the most severe first
  * @param shown the parts of the change that work on it
  * @param missed the parts that it had traffic for before, and has not shown
+ * @param doubts by part, why it is not shown, if that is more than a lack of traffic
  * @param isYoung it has too few reports for some faults to show
  * @param summary why it has this result, as the wave's summary shows it
  */
@@ -22,22 +22,12 @@ record Judgement(
         List<Symptom> symptoms,
         Set<String> shown,
         Set<String> missed,
+        Map<String, FlowSummary.Group> doubts,
         boolean isYoung,
         FlowSummary.Group summary) {
 
     boolean isSuspected() {
         return symptoms.stream().anyMatch(each -> each.grade() == Symptom.Grade.SUSPECTED);
-    }
-
-    /** Why it has not shown the change or a part of it, if that is more than a lack of traffic. */
-    Optional<String> doubt() {
-        if (result == CheckResult.INCONCLUSIVE) {
-            return Optional.of(summary.text());
-        }
-        return symptoms.stream()
-                .filter(each -> result == CheckResult.PASSED && each.isUnclearFall())
-                .map(Symptom::text)
-                .findFirst();
     }
 
     /** An agent that has never reported is no sign against the change. */
@@ -46,7 +36,6 @@ record Judgement(
     }
 
     boolean isSilent() {
-        return symptoms.stream()
-                .anyMatch(each -> each.subject().code() == FindingCode.REPORTS_STOPPED);
+        return symptoms.stream().anyMatch(Symptom::isSilence);
     }
 }

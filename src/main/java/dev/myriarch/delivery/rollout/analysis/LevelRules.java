@@ -22,20 +22,21 @@ import java.util.Set;
  */
 record LevelRules(RoundInput round, ControlGroup control) {
     private static final double MIN_MEMORY_RISE = 100 << 20;
-    private static final double MIN_CPU_RISE = 0.2;
+    private static final double MIN_CPU_RISE = 0.1;
     private static final double MIN_ITEMS_RISE = 1;
 
     /** Batches reach an exporter in another report than their receiver, so this is above 1. */
     private static final double MAX_OUTPUT_PER_INPUT = 1.5;
 
     /**
-     * @param losses what {@link LossRules} has found: a fall with an error is reported as that
-     *     error
+     * @param losses what {@link LossRules} has found: a fall with an error that counts against the
+     *     change is reported as that error
      */
     List<Symptom> of(Observation seen, List<Symptom> losses) {
         List<Symptom> symptoms = new ArrayList<>();
         for (Endpoint endpoint : seen.scope().endpoints()) {
-            if (!seen.before().hasTraffic(endpoint.keys())) {
+            if (!seen.before().hasTraffic(endpoint.keys())
+                    || isRemovedWithItsSources(seen, endpoint)) {
                 continue;
             }
             if (endpoint.fate() == Fate.REMOVED) {
@@ -57,7 +58,8 @@ record LevelRules(RoundInput round, ControlGroup control) {
                                 "no longer gets the items of " + source.component().id())
                         .ifPresent(symptoms::add);
             }
-            if (losses.stream().noneMatch(each -> each.isAbout(endpoint.keys()))) {
+            if (losses.stream()
+                    .noneMatch(each -> each.isCertain() && each.isAbout(endpoint.keys()))) {
                 (endpoint.isExporter() ? exporter(seen, endpoint) : receiver(seen, endpoint))
                         .ifPresent(symptoms::add);
             }
@@ -67,6 +69,19 @@ record LevelRules(RoundInput round, ControlGroup control) {
         resource(seen, SeriesKey.CPU, FindingCode.CPU_ROSE, "CPU", MIN_CPU_RISE)
                 .ifPresent(symptoms::add);
         return symptoms;
+    }
+
+    /** A removed pipeline is one finding for each of its receivers. */
+    private static boolean isRemovedWithItsSources(Observation seen, Endpoint endpoint) {
+        return endpoint.isExporter()
+                && endpoint.fate() == Fate.REMOVED
+                && seen.before().hasTraffic(endpoint.related())
+                && endpoint.related().stream()
+                        .allMatch(key ->
+                                seen.scope()
+                                        .endpoint(key)
+                                        .filter(each -> each.fate() == Fate.REMOVED)
+                                        .isPresent());
     }
 
     private Comparison comparison(double minRise) {
@@ -89,8 +104,13 @@ record LevelRules(RoundInput round, ControlGroup control) {
             return Optional.empty();
         }
         String text =
-                "%s %s, and nothing took over: it had %s %s a second"
-                        .formatted(name.component().id(), how, Figures.number(rate), items(source));
+                "%s %s, and nothing took over: %s had %s %s a second"
+                        .formatted(
+                                name.component().id(),
+                                how,
+                                source.equals(name) ? "it" : "that receiver",
+                                Figures.number(rate),
+                                items(source));
         Subject subject =
                 new Subject(
                         FindingCode.VANISHED,

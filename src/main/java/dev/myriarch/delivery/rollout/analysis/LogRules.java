@@ -77,7 +77,11 @@ record LogRules(RoundInput round, ControlGroup control) {
                     new Symptom(
                             Subject.of(FindingCode.SOURCE_BROKEN, source.get().name()),
                             Grade.FAIL,
-                            "%s reports errors and no items: %s".formatted(component.id(), message),
+                            "%s reports %s and no items: %s"
+                                    .formatted(
+                                            component.id(),
+                                            entry.isError() ? "errors" : "warnings",
+                                            message),
                             since,
                             Optional.of(new Symptom.Chart(metric, before, 0, 1)));
         } else if (seen.baseline().isPresent() && round.rules().pauseOnNewWarnings()) {

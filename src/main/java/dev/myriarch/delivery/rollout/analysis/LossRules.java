@@ -8,8 +8,10 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.Dropping;
 import dev.myriarch.fleet.dataflow.DroppingRule;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +27,14 @@ record LossRules(RoundInput round, ControlGroup control) {
     /** A loss that had stopped before the change, or was one report old, counts as at most this. */
     private static final double MAX_OCCASIONAL_LOSS = 0.25;
 
+    /** A loss in fewer reports of the baseline may have been one outage. */
+    private static final int RECURRING = 4;
+
     /** Intervals for which the next batch is awaited when the only one so far was lost. */
     private static final int NEXT_BATCH = 5;
+
+    /** Without a control group, a problem of fewer intervals is more likely a short outage. */
+    private static final int SHORT_OUTAGE = 4;
 
     /** Reports in which a queue must have grown. */
     private static final int GROWTH_STEPS = 3;
@@ -94,14 +102,26 @@ record LossRules(RoundInput round, ControlGroup control) {
                                 Math.round(own)),
                         peer ->
                                 losesToo(
-                                        peer.stable().series(metric),
-                                        before,
-                                        period,
-                                        own / PEER_MARGIN));
+                                                peer.stable().series(metric),
+                                                before,
+                                                period,
+                                                own / PEER_MARGIN)
+                                        // A peer without this signal can show an outage, and not
+                                        // rule one out.
+                                        .or(() ->
+                                                losesToo(
+                                                                peer.stable()
+                                                                        .series(anySignal(metric)),
+                                                                before,
+                                                                period,
+                                                                own / PEER_MARGIN)
+                                                        .filter(each -> each)));
+        long minLength = shared == ControlGroup.Shared.PASSED ? round.millis(SHORT_OUTAGE) : 0;
         // A rare source may lose its only batch: then there is no second report to wait for.
         boolean isCertain =
                 problem(key, seen.after(), explained)
-                                .filter(DroppingRule.Problem::isConfirmed)
+                                .filter(each ->
+                                        each.isConfirmed() && period(each).covers(minLength))
                                 .isPresent()
                         || (!seen.after().hasDelivered(keys)
                                 && !round.now()
@@ -110,6 +130,16 @@ record LossRules(RoundInput round, ControlGroup control) {
         return isCertain || shared == ControlGroup.Shared.UNCHANGED
                 ? ControlGroup.graded(fault, shared)
                 : fault.graded(Grade.SUSPECTED, "");
+    }
+
+    private static SeriesKey anySignal(SeriesKey metric) {
+        Set<ComponentSignal> keys = new HashSet<>();
+        for (ComponentSignal key : metric.keys()) {
+            for (FlowSignal signal : FlowSignal.values()) {
+                keys.add(new ComponentSignal(key.component(), signal));
+            }
+        }
+        return SeriesKey.of(metric.field(), keys);
     }
 
     /** A peer that was losing data long before says nothing about a new outage. */
@@ -139,7 +169,7 @@ record LossRules(RoundInput round, ControlGroup control) {
      * went on counts in full, and only until it has ended on unchanged agents that had it too.
      */
     private double earlierLoss(Observation seen, SeriesKey metric, Series.Period now) {
-        double most = 0;
+        double most = recurringLoss(seen.before().series(metric));
         for (ComponentSignal key : metric.keys()) {
             Optional<DroppingRule.Problem> earlier =
                     DroppingRule.problem(
@@ -156,6 +186,13 @@ record LossRules(RoundInput round, ControlGroup control) {
             }
         }
         return most;
+    }
+
+    /** The highest share of a loss that recurred in the baseline, though perhaps not at its end. */
+    private static double recurringLoss(Series before) {
+        return before.points().stream().filter(each -> each.amount() > 0).count() < RECURRING
+                ? 0
+                : Math.min(before.range(1).high() / 100, MAX_OCCASIONAL_LOSS);
     }
 
     private static boolean wentOn(
@@ -243,7 +280,7 @@ record LossRules(RoundInput round, ControlGroup control) {
                 new Symptom(
                         Subject.of(FindingCode.QUEUE_GROWING, key),
                         Grade.FAIL,
-                        "%s: the queue of %s grew in every report, %s"
+                        "%s: the queue of %s keeps growing, %s"
                                 .formatted(
                                         key.component().id(),
                                         key.signal().text(),
@@ -290,14 +327,24 @@ record LossRules(RoundInput round, ControlGroup control) {
         return before > 0 && seen.after().series(input).over(period).mean() > before * BURST;
     }
 
-    /** The latest points of which each is above the one before. */
+    /**
+     * The latest points of which each is above the one before. Behind a scrape, a queue grows only
+     * in every second report, so one point may be skipped between two.
+     */
     private static Series risingRun(Series queue) {
-        List<Series.Point> points = queue.points();
-        int first = Math.max(0, points.size() - 1);
-        while (first > 0 && points.get(first - 1).value() + 0.5 < points.get(first).value()) {
-            first--;
+        List<Series.Point> run = new ArrayList<>();
+        boolean hasSkipped = false;
+        for (Series.Point point : queue.points().reversed()) {
+            if (run.isEmpty() || point.value() + 0.5 < run.getFirst().value()) {
+                run.addFirst(point);
+                hasSkipped = false;
+            } else if (hasSkipped) {
+                break;
+            } else {
+                hasSkipped = true;
+            }
         }
-        return new Series(points.subList(first, points.size()));
+        return new Series(run);
     }
 
     private static double grown(Series run) {

@@ -15,8 +15,11 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     /** One restart is a reboot, or an operator. */
     private static final int MIN_RESTARTS = 2;
 
-    /** Restarts count for this many intervals. */
+    /** Restarts within this many intervals are a crash loop. */
     private static final int MEMORY = 20;
+
+    /** Restarts that are further apart may be a memory leak, or an operator's. */
+    private static final Duration SLOW_LOOP = Duration.ofHours(1);
 
     /** A host that dies counts as connected for a while, and that is not the change's fault. */
     private static final Duration DETECTION_OF_DEAD_HOSTS = Duration.ofMinutes(3);
@@ -38,10 +41,12 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     }
 
     Optional<Symptom> crashes(Observation seen) {
+        List<Instant> recent = restarts(seen.history(), round.now().minus(round.intervals(MEMORY)));
+        boolean isLoop = recent.size() >= MIN_RESTARTS;
         List<Instant> restarts =
-                restarts(seen.history(), round.now().minus(round.intervals(MEMORY)));
+                isLoop ? recent : restarts(seen.history(), round.now().minus(SLOW_LOOP));
         if (restarts.size() < MIN_RESTARTS) {
-            return restarts.stream()
+            return recent.stream()
                     .filter(each -> mayRepeat(seen, each))
                     .findFirst()
                     .map(each ->
@@ -51,9 +56,10 @@ record ProcessRules(RoundInput round, ControlGroup control) {
         Instant since = restarts.getFirst();
         Symptom fault =
                 crash(
-                        "the collector has restarted %d times with the change"
-                                .formatted(restarts.size()),
-                        since);
+                                "the collector has restarted %d times with the change"
+                                        .formatted(restarts.size()),
+                                since)
+                        .graded(isLoop ? Grade.FAIL : Grade.PAUSE, "");
         if (seen.baseline().filter(FlowBaseline::wasRestarting).isPresent()) {
             return Optional.of(fault.graded(Grade.BEFORE, "it did so before the change"));
         }

@@ -277,15 +277,15 @@ record Provers(
                             !parts.isEmpty()
                                     && round.rules().pausesIfInconclusive()
                                     && isFinal(change, targets);
-                    String reason =
-                            tally.reason(change)
-                                    .orElse(
-                                            isUnheard
-                                                    ? "no changed agent reports"
-                                                    : "no changed agent had traffic for it");
-                    parts.forEach(part ->
-                            all.putIfAbsent(
-                                    part, new Unproven(part, part + ": " + reason, isFinal)));
+                    for (String part : parts) {
+                        String reason =
+                                tally.reason(key(change, part))
+                                        .orElseGet(() ->
+                                                isUnheard
+                                                        ? "no changed agent reports"
+                                                        : noTraffic(change, targets));
+                        all.putIfAbsent(part, new Unproven(part, part + ": " + reason, isFinal));
+                    }
                 });
         return all.values().stream().limit(MAX_UNPROVEN).toList();
     }
@@ -298,6 +298,14 @@ record Provers(
                                 .map(each ->
                                         new Analysis.Doubt(Optional.of(each.part()), each.text())))
                 .toList();
+    }
+
+    private String noTraffic(String change, List<AnalyzedTarget> targets) {
+        return targets.stream()
+                        .filter(each -> each.status() == TargetStatus.FAILED)
+                        .anyMatch(each -> changes.of(each.configs()).key().equals(change))
+                ? "the changed agents have failed, or had no traffic for it"
+                : "no changed agent had traffic for it";
     }
 
     /** A version touches every part, also those that a fleet does not use: they are left out. */

@@ -115,15 +115,23 @@ final class Recovery {
      * A finding without affected agents, as about a proof, lasts as long as each round raises it.
      */
     boolean hasEnded(CheckFinding finding) {
+        if (isClosed(finding)) {
+            return true;
+        }
         if (isAboutSenders(finding)) {
-            return areGatewaysClosed
-                    || (exposed.contains(finding.subject()) && haveSendersRecovered(finding));
+            return exposed.contains(finding.subject()) && haveSendersRecovered(finding);
         }
         List<AgentId> agents = finding.extent().affected();
         List<Heard> reports = agents.stream().filter(heard::containsKey).map(heard::get).toList();
-        return closed.containsAll(agents)
-                || (reports.stream().noneMatch(each -> mayStillHave(each, finding))
-                        && reports.stream().anyMatch(each -> wouldShow(each.seen(), finding)));
+        return reports.stream().noneMatch(each -> mayStillHave(each, finding))
+                && reports.stream().anyMatch(each -> wouldShow(each.seen(), finding));
+    }
+
+    /** Whether no agent is left that could show whether its cause has gone away. */
+    boolean isClosed(CheckFinding finding) {
+        return isAboutSenders(finding)
+                ? areGatewaysClosed
+                : closed.containsAll(finding.extent().affected());
     }
 
     private static boolean isAboutSenders(CheckFinding finding) {

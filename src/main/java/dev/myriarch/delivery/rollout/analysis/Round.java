@@ -14,7 +14,6 @@ import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.platform.domain.AgentId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,11 +36,6 @@ final class Round {
 
     /** New results of one round, which are written in one transaction. */
     private static final int MAX_RESULTS = 2_000;
-
-    /** While the rollout waits for reports, it has this many rounds in an interval. */
-    private static final int ROUNDS_PER_INTERVAL = 4;
-
-    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
 
     private final RoundInput input;
     private final AnalysisSource source;
@@ -101,6 +95,8 @@ final class Round {
             ControlGroup control = ControlGroups.load(input, source, changes, targets, changed);
             due.stream().gather(Gatherers.windowFixed(PAGE)).forEach(page -> judge(page, control));
         }
+        int unsettled =
+                (int) due.stream().filter(each -> !settled.agents().contains(each.agent())).count();
         addUnjudged();
         tally.addAll(settled.tally());
 
@@ -110,14 +106,29 @@ final class Round {
         List<CheckFinding> findings =
                 Findings.next(input.previous().findings(), found, recovery::hasEnded);
         if (input.isWatch()) {
-            return new RoundResult(input.previous().with(findings), Map.of(), List.of());
+            List<CheckFinding> replaced =
+                    input.previous().regressions().stream()
+                            .filter(recovery::isClosed)
+                            .filter(each ->
+                                    findings.stream()
+                                            .noneMatch(open ->
+                                                    Tally.family(open.subject())
+                                                            .equals(Tally.family(each.subject()))))
+                            .toList();
+            return new RoundResult(
+                    input.previous()
+                            .with(findings)
+                            .closing(replaced, "when the agents were changed again"),
+                    Map.of(),
+                    List.of());
         }
         List<TargetFlow> results = targetResults.results(candidates, findings);
         Provers provers = new Provers(input, source, changes, tally, proven, undecided);
         provers.withdrawUnbacked(targets);
         List<Provers.Unproven> unproven = provers.unproven(targets);
         List<CheckFinding> all = withUnproven(findings, unproven);
-        Analysis.Progress progress = progress(known.isPresent());
+        RoundSchedule schedule = new RoundSchedule(input, targets, nextBakeEnd, hasMore);
+        Analysis.Progress progress = schedule.progress(tally, known.isPresent());
         // A suspicion about an earlier wave holds the next one, as a finding does.
         boolean isHeld =
                 all.stream().anyMatch(CheckFinding::pauses)
@@ -126,7 +137,9 @@ final class Round {
         StartPermit release = isHeld ? input.previous().release() : provers.release(targets);
         return new RoundResult(
                 new Analysis(
-                        new Analysis.Schedule(nextAt(progress, release), input.observedSince()),
+                        new Analysis.Schedule(
+                                schedule.nextAt(progress, release, unsettled),
+                                input.observedSince()),
                         progress,
                         release,
                         all,
@@ -316,33 +329,6 @@ final class Round {
             }
         }
         return all;
-    }
-
-    /** In a large fleet some agent is always suspected, so that holds a wave only for a while. */
-    private Analysis.Progress progress(boolean isPartial) {
-        int judged = Math.max(tally.judged(), input.previous().progress().judged());
-        int young = tally.young() + (hasMore ? 1 : 0);
-        if (young > 0 || tally.suspected() == 0 || isPartial) {
-            // A wave starts, and a rollout completes, only on a round that has judged every agent.
-            return new Analysis.Progress(
-                    judged, Math.max(young, isPartial ? 1 : 0), Optional.empty());
-        }
-        Instant since = input.previous().progress().suspectedSince().orElse(input.now());
-        boolean waits = input.now().isBefore(since.plus(input.intervals(Judge.SUSPICION)));
-        return new Analysis.Progress(judged, waits ? tally.suspected() : 0, Optional.of(since));
-    }
-
-    private Instant nextAt(Analysis.Progress progress, StartPermit release) {
-        boolean waits =
-                progress.pending() > 0
-                        || release.throughWave() < input.wave()
-                        || targets.stream().anyMatch(each -> each.status().isRunning());
-        Duration pause =
-                waits ? input.intervals(1).dividedBy(ROUNDS_PER_INTERVAL) : input.intervals(1);
-        Instant next = Collections.min(List.of(input.now().plus(pause), nextBakeEnd));
-        return hasMore
-                ? input.now().plusMillis(1)
-                : Collections.max(List.of(next, input.now().plus(MIN_PAUSE)));
     }
 
     private Map<Integer, WaveFlow> waves(List<CheckFinding> findings) {

@@ -33,6 +33,10 @@ record Series(List<Point> points) {
         Instant start() {
             return Instant.ofEpochMilli(from);
         }
+
+        boolean covers(long millis) {
+            return to - from >= millis * TOLERANCE;
+        }
     }
 
     record Range(double low, double high) {}

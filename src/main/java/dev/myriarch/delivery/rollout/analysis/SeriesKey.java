@@ -20,6 +20,8 @@ record SeriesKey(Field field, Set<ComponentSignal> keys, Set<ComponentSignal> pe
         ITEMS(Measurement.Unit.ITEMS_PER_SECOND),
         /** The percentage of its items that did not get through; 100 while its queue is stuck. */
         LOSS(Measurement.Unit.PERCENT),
+        /** The percentage of their items that a processor passes on. */
+        PASSED(Measurement.Unit.PERCENT),
         QUEUE(Measurement.Unit.QUEUE_SIZE),
         MEMORY(Measurement.Unit.BYTES),
         CPU(Measurement.Unit.CORES);

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import java.time.Instant;
@@ -40,6 +41,10 @@ record Symptom(Subject subject, Grade grade, String text, Instant since, Optiona
 
     boolean isCertain() {
         return grade == Grade.FAIL || grade == Grade.PAUSE;
+    }
+
+    boolean isSilence() {
+        return subject.code() == FindingCode.REPORTS_STOPPED;
     }
 
     boolean isExcused() {

@@ -75,8 +75,11 @@ final class Tally {
                     .missed()
                     .forEach(part ->
                             misses.merge(Provers.key(cohort.change(), part), 1, Integer::sum));
+            judgement
+                    .doubts()
+                    .forEach((part, doubt) ->
+                            reasons.putIfAbsent(Provers.key(cohort.change(), part), doubt.text()));
         }
-        judgement.doubt().ifPresent(each -> reasons.putIfAbsent(cohort.change(), each));
     }
 
     /**
@@ -165,9 +168,9 @@ final class Tally {
         return misses.getOrDefault(part, 0);
     }
 
-    /** Why an agent with this change has not proven it. */
-    Optional<String> reason(String change) {
-        return Optional.ofNullable(reasons.get(change));
+    /** Why an agent has not proven a part, by {@link Provers#key}, other than a lack of traffic. */
+    Optional<String> reason(String part) {
+        return Optional.ofNullable(reasons.get(part));
     }
 
     int judged() {

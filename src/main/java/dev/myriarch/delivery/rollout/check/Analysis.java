@@ -34,8 +34,6 @@ public record Analysis(
     /** The volume drop of a rollout that release 6ad05f5a has paused: it names no component. */
     public static final Subject WHOLE_VOLUME = Subject.of(FindingCode.VOLUME_FELL, "");
 
-    private static final String UNRESOLVED = "the regression had not gone away after a day: ";
-
     /** A round that starts this much later than it was due follows an outage of the server. */
     private static final Duration OUTAGE = Duration.ofSeconds(10);
 
@@ -128,9 +126,8 @@ public record Analysis(
                         .toList());
     }
 
-    /** After {@link #FOLLOW_UP}, the regressions are closed, and the change has not passed. */
-    public Analysis withRegressionsClosed() {
-        List<CheckFinding> closed = regressions();
+    /** These regressions are no longer measured, and the change has not passed. */
+    public Analysis closing(List<CheckFinding> closed, String when) {
         return new Analysis(
                 schedule,
                 progress,
@@ -142,7 +139,8 @@ public record Analysis(
                                         .map(each ->
                                                 new Doubt(
                                                         Optional.empty(),
-                                                        UNRESOLVED + each.text())),
+                                                        "the regression had not gone away %s: %s"
+                                                                .formatted(when, each.text()))),
                                 doubts.stream())
                         .toList());
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The figures behind a {@link CheckFinding}, on one host.
  *
- * @param factor by which the judged series differs from what was expected; 1 for a loss
+ * @param factor by which the judged series differs from what was expected; 1 for a loss or a queue
  * @param series oldest first
  */
 public record Measurement(
@@ -27,7 +27,7 @@ public record Measurement(
 
     /** Whether an operator who has accepted these figures has accepted the other ones too. */
     boolean covers(Measurement other) {
-        if (unit == Unit.PERCENT) {
+        if (factor == 1) {
             return other.after <= after * ACCEPTED_RANGE;
         }
         return factor < 1

@@ -272,7 +272,7 @@ final class AnalysisSteps {
         Analysis after =
                 age.compareTo(Analysis.WATCH) <= 0 ? measured : measured.continuing(before);
         if (age.compareTo(Analysis.FOLLOW_UP) >= 0 && !after.regressions().isEmpty()) {
-            draft.setAnalysis(after.withRegressionsClosed());
+            draft.setAnalysis(after.closing(after.regressions(), "after a day"));
             draft.event(
                     "regression_closed",
                     "warning",
@@ -301,7 +301,9 @@ final class AnalysisSteps {
                     "info",
                     Optional.empty(),
                     Optional.empty(),
-                    "the regression has gone away");
+                    after.doubts().equals(before.doubts())
+                            ? "the regression has gone away"
+                            : "a later rollout has changed the agents with the regression");
         }
         return draft.decision();
     }

@@ -270,6 +270,18 @@ final class CanaryAnalysisPgTest {
     }
 
     @Test
+    void theCanaryHasEnoughTrafficToShowASmallLoss() {
+        try (ReportingFleet fleet = new ReportingFleet(8, WAVES, ON, Rates.sending(1))) {
+            fleet.ownRates.put(5, HEALTHY);
+            fleet.runFor(MINUTES);
+            fleet.commit("next", ON);
+            fleet.runFor(Duration.ofSeconds(30));
+
+            assertThat(running(fleet, 8, "next")).containsExactly(5);
+        }
+    }
+
+    @Test
     void afterAnIdleCanaryOneHostWithTrafficGoesAlone() {
         try (ReportingFleet fleet = new ReportingFleet(4, WAVES, ON, IDLE)) {
             fleet.commit("bad", ON);
@@ -413,7 +425,7 @@ final class CanaryAnalysisPgTest {
         try (ReportingFleet fleet = new ReportingFleet(1, WAVES, ON, HEALTHY)) {
             fleet.rollOut("next", HEALTHY);
             fleet.rates = _ -> UNAUTHORIZED;
-            fleet.runFor(Duration.ofSeconds(90));
+            fleet.runFor(MINUTES);
             fleet.step(Analysis.WATCH);
             assertThat(fleet.database.rollouts().regressed(fleet.database.clock().instant()))
                     .containsExactly(fleet.rollout());
@@ -430,7 +442,7 @@ final class CanaryAnalysisPgTest {
         try (ReportingFleet fleet = new ReportingFleet(1, WAVES, ON, HEALTHY)) {
             fleet.rollOut("next", HEALTHY);
             fleet.rates = _ -> UNAUTHORIZED;
-            fleet.runFor(Duration.ofSeconds(90));
+            fleet.runFor(MINUTES);
             assertThat(open(fleet)).hasSize(1);
 
             fleet.step(Duration.ofDays(1));
@@ -438,6 +450,31 @@ final class CanaryAnalysisPgTest {
             assertThat(open(fleet)).isEmpty();
             assertThat(fleet.rollout().analysis().orElseThrow().result())
                     .isEqualTo(CheckResult.INCONCLUSIVE);
+        }
+    }
+
+    @Test
+    void aRolloutWhoseRegressionALaterOneHasRepairedHasNotPassed() {
+        try (ReportingFleet fleet = new ReportingFleet(1, WAVES, ON, HEALTHY)) {
+            RolloutId regressed = fleet.rollOut("next", HEALTHY).id();
+            fleet.rates = _ -> UNAUTHORIZED;
+            fleet.runFor(MINUTES);
+
+            fleet.rollOut("fix", HEALTHY);
+            fleet.runFor(MINUTES);
+
+            Analysis analysis =
+                    fleet.database
+                            .rollouts()
+                            .find(regressed)
+                            .orElseThrow()
+                            .analysis()
+                            .orElseThrow();
+            assertThat(analysis.result()).isEqualTo(CheckResult.INCONCLUSIVE);
+            assertThat(analysis.unproven())
+                    .singleElement()
+                    .asString()
+                    .contains("100 % of logs dropped");
         }
     }
 

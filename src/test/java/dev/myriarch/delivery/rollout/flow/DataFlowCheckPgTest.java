@@ -80,7 +80,7 @@ final class DataFlowCheckPgTest {
                             assertThat(duration(wave)).isBetween(HEALTH_WAIT, THREE_REPORTS));
             assertThat(unproven.analysis().orElseThrow().unproven())
                     .containsExactly(
-                            "pipeline logs to otlp_http/gateway: no data went through what changed");
+                            "pipeline logs to otlp_http/gateway: no changed agent had traffic for it");
             assertThat(idle.started()).containsExactly("succeeded unproven", "succeeded unproven");
         }
     }
@@ -244,28 +244,43 @@ final class DataFlowCheckPgTest {
     }
 
     @Test
-    void anOutageOfTheBackendFailsNoTargetAndAPauseForItEndsWithIt() {
-        for (int wave = 0; wave < 2; wave++) {
-            try (ReportingFleet fleet = healthy("")) {
-                fleet.commit("next", ON);
-                do {
-                    fleet.step(STEP);
-                } while (fleet.rollout().state().currentWave() < wave);
-                fleet.step(Duration.ofSeconds(30));
-                fleet.rates = _ -> UNAUTHORIZED;
+    void anOutageThatUnchangedAgentsHaveTooLeavesTheChangeUnproven() {
+        try (ReportingFleet fleet = healthy("")) {
+            Rollout during = runIntoAnOutage(fleet, 0);
 
-                Rollout during = fleet.runUntilStopped();
-
-                assertThat(during.state().status()).isEqualTo(PAUSED);
-                assertThat(during.state().reason()).contains("no unchanged agent is left");
-                assertThat(during.counts().of(TargetStatus.FAILED)).isZero();
-
-                fleet.rates = _ -> HEALTHY;
-                fleet.runFor(Duration.ofMinutes(6));
-
-                assertThat(fleet.rollout().state().status()).isEqualTo(COMPLETED);
-            }
+            assertThat(during.state().status()).isEqualTo(COMPLETED);
+            assertThat(during.analysis().orElseThrow().unproven())
+                    .singleElement()
+                    .asString()
+                    .contains("100 % of logs dropped");
+            assertThat(during.counts().of(TargetStatus.FAILED)).isZero();
         }
+    }
+
+    @Test
+    void anOutageInTheLastWaveFailsNoTargetAndAPauseForItEndsWithIt() {
+        try (ReportingFleet fleet = healthy("")) {
+            Rollout during = runIntoAnOutage(fleet, 1);
+
+            assertThat(during.state().status()).isEqualTo(PAUSED);
+            assertThat(during.state().reason()).contains("no unchanged agent is left");
+            assertThat(during.counts().of(TargetStatus.FAILED)).isZero();
+
+            fleet.rates = _ -> HEALTHY;
+            fleet.runFor(Duration.ofMinutes(6));
+
+            assertThat(fleet.rollout().state().status()).isEqualTo(COMPLETED);
+        }
+    }
+
+    private static Rollout runIntoAnOutage(ReportingFleet fleet, int wave) {
+        fleet.commit("next", ON);
+        do {
+            fleet.step(STEP);
+        } while (fleet.rollout().state().currentWave() < wave);
+        fleet.step(Duration.ofSeconds(30));
+        fleet.rates = _ -> UNAUTHORIZED;
+        return fleet.runUntilStopped();
     }
 
     @Test

@@ -1,0 +1,405 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.check.StartPermit;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.ComponentFigures;
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.FlowFigures;
+import dev.myriarch.fleet.dataflow.FlowSample;
+import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import dev.myriarch.platform.domain.AgentId;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The rules on written reports of one agent. Report 0 is the first one with the change. */
+final class JudgeTest {
+    private static final Instant CHANGE = Instant.parse("2026-05-01T12:00:00Z");
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    private static final int BASELINE = 12;
+    private static final ComponentSignal FILES = logs(FlowComponentKind.RECEIVER, "file_log");
+    private static final ComponentSignal FILTER = logs(FlowComponentKind.PROCESSOR, "filter");
+    private static final ComponentSignal BACKEND = logs(FlowComponentKind.EXPORTER, "otlp_http");
+    private static final String PLAIN =
+            """
+            receivers: {file_log: {}}
+            exporters: {otlp_http: {}}
+            service: {pipelines: {logs: {receivers: [file_log], exporters: [otlp_http]}}}
+            """;
+    private static final String FILTERED =
+            PLAIN.replace("[file_log],", "[file_log], processors: [filter],")
+                    + "processors: {filter: {}}";
+
+    private String next = FILTERED;
+    private TargetStatus status = TargetStatus.VERIFYING;
+    private List<ControlGroup.Peer> unchanged = List.of();
+    private List<ControlGroup.Peer> changed = List.of();
+
+    /** The reports in which a new process starts. */
+    private Set<Integer> restarts = Set.of();
+
+    @Test
+    void aFallIsFoundAtAnExporterThatHasAlwaysLostSomeItems() {
+        Judgement judgement =
+                judge(6, report -> report < 0 ? flow(100, 98, 2) : flow(100, 9.8, 0.2));
+
+        assertThat(certain(judgement)).containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void aFallStaysDuringAnOutageThatUnchangedAgentsHaveToo() {
+        unchanged = List.of(peer(8, report -> report < 5 ? flow(100, 100, 0) : flow(100, 0, 100)));
+
+        Judgement judgement =
+                judge(
+                        8,
+                        report ->
+                                report < 0
+                                        ? flow(100, 100, 0)
+                                        : report < 5 ? flow(100, 10, 0) : flow(100, 0, 10));
+
+        assertThat(certain(judgement)).containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void anUnchangedAgentShowsAnOutageWithAnotherSignal() {
+        ComponentSignal traces = new ComponentSignal(BACKEND.component(), FlowSignal.TRACES);
+        unchanged =
+                List.of(
+                        peer(
+                                4,
+                                report ->
+                                        figures(
+                                                Map.of(
+                                                        traces,
+                                                        report < 0 ? sent(5, 0) : sent(0, 5)),
+                                                0)));
+
+        Judgement judgement =
+                judge(4, report -> report < 0 ? flow(100, 100, 0) : flow(100, 0, 100));
+
+        assertThat(certain(judgement)).isEmpty();
+        assertThat(judgement.shown()).isEmpty();
+    }
+
+    @Test
+    void withoutAControlGroupOnlyALossThatLastsPauses() {
+        status = TargetStatus.SUCCEEDED;
+        IntFunction<FlowFigures> late =
+                report -> report < 6 ? flow(100, 100, 0) : flow(100, 0, 100);
+
+        assertThat(certain(judge(9, late))).isEmpty();
+        assertThat(certain(judge(10, late)))
+                .containsExactly("PAUSE exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void anOutageThatTheLastHostHadBeforeItsChangeStaysExcused() {
+        status = TargetStatus.SUCCEEDED;
+        IntFunction<FlowFigures> outage =
+                report -> report < 3 ? flow(100, 100, 0) : flow(100, 0, 100);
+        changed =
+                List.of(
+                        new ControlGroup.Peer(
+                                peer(7, outage).all(), AgentSeries.NONE, false, List.of()));
+
+        assertThat(certain(judge(8, outage))).isEmpty();
+    }
+
+    @Test
+    void anOnlyBatchThatIsHalfLostProvesNothing() {
+        Judgement judgement =
+                judge(
+                        12,
+                        report ->
+                                report == -6
+                                        ? flow(100, 100, 0)
+                                        : report == 8 ? flow(100, 50, 50) : flow(0, 0, 0));
+
+        assertThat(judgement.result()).isEqualTo(CheckResult.INCONCLUSIVE);
+        assertThat(judgement.doubts().values())
+                .singleElement()
+                .matches(each -> each.text().endsWith("50 % of logs dropped"));
+    }
+
+    @Test
+    void aLossThatRecurredBeforeTheChangeFailsOnlyWhenItGrows() {
+        IntFunction<FlowFigures> before =
+                report -> report < -4 ? flow(0.2, 0.18, 0.02) : flow(0.2, 0.2, 0);
+
+        assertThat(
+                        certain(
+                                judge(
+                                        2,
+                                        report ->
+                                                report < 0
+                                                        ? before.apply(report)
+                                                        : flow(0.2, 0.17, 0.03))))
+                .isEmpty();
+        assertThat(
+                        certain(
+                                judge(
+                                        2,
+                                        report ->
+                                                report < 0
+                                                        ? before.apply(report)
+                                                        : flow(0.2, 0.02, 0.18))))
+                .containsExactly("FAIL exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void aQueueThatGrowsWithEveryScrapeFails() {
+        Judgement judgement =
+                judge(
+                        8,
+                        report ->
+                                figures(
+                                        Map.of(
+                                                BACKEND,
+                                                new ComponentFigures(
+                                                        0,
+                                                        0,
+                                                        50,
+                                                        0,
+                                                        report < 0 ? 0 : 20 + report / 2 * 20,
+                                                        1_000)),
+                                        0));
+
+        assertThat(certain(judgement))
+                .containsExactly("FAIL queue_growing:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void withoutAControlGroupALateFallMayBeTheTimeOfDay() {
+        status = TargetStatus.SUCCEEDED;
+
+        Judgement judgement = judge(12, report -> steady(report < 6 ? 100 : 10));
+
+        assertThat(certain(judgement)).isEmpty();
+        assertThat(judgement.shown()).isEmpty();
+    }
+
+    @Test
+    void aFallThatBeganBeforeTheChangeIsNone() {
+        assertThat(judge(10, report -> steady(report < -2 ? 100 : report < 0 ? 22 : 20)).symptoms())
+                .isEmpty();
+    }
+
+    @Test
+    void aSourceThatStopsLaterWithANewVersionCounts() {
+        next = PLAIN;
+        status = TargetStatus.SUCCEEDED;
+
+        assertThat(certain(judge(12, report -> steady(report < 6 ? 100 : 0))))
+                .containsExactly("PAUSE vanished:receiver:file_log:logs");
+    }
+
+    @Test
+    void withoutAControlGroupALateRiseOfTheCpuCountsUnlessTheInputRoseToo() {
+        status = TargetStatus.SUCCEEDED;
+
+        assertThat(
+                        certain(
+                                judge(
+                                        16,
+                                        report ->
+                                                figures(
+                                                        steady(100).components(),
+                                                        report < 6 ? 0.02 : 0.15))))
+                .containsExactly("PAUSE cpu_rose");
+        assertThat(
+                        certain(
+                                judge(
+                                        16,
+                                        report ->
+                                                figures(
+                                                        steady(report < 6 ? 100 : 700).components(),
+                                                        report < 6 ? 0.02 : 0.15))))
+                .isEmpty();
+    }
+
+    @Test
+    void restartsThatAreFarApartPause() {
+        status = TargetStatus.SUCCEEDED;
+        restarts = Set.of(30, 60);
+
+        assertThat(certain(judge(58, _ -> steady(100)))).isEmpty();
+        assertThat(certain(judge(62, _ -> steady(100)))).containsExactly("PAUSE crash_loop");
+    }
+
+    @Test
+    void aFilterIsOneFindingAndStaysNamedWhereTheExporterShowsIt() {
+        Judgement judgement = judge(6, report -> report < 0 ? steady(100) : filtered(0));
+
+        assertThat(certain(judgement)).containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
+        assertThat(judgement.symptoms()).anyMatch(each -> each.isAbout(Set.of(FILTER)));
+    }
+
+    @Test
+    void aFilterThatTheExporterHidesHasItsOwnFigures() {
+        Judgement judgement =
+                judge(6, report -> report < 0 ? flow(100, 1_100, 0) : filtered(1_000));
+
+        assertThat(certain(judgement)).containsExactly("PAUSE output_fell:processor:filter:logs");
+        Symptom.Chart chart = judgement.symptoms().getFirst().chart().orElseThrow();
+        assertThat(List.of(chart.before(), chart.after(), chart.factor()))
+                .containsExactly(100.0, 10.0, 0.1);
+    }
+
+    @Test
+    void aRemovedPipelineIsOneFinding() {
+        next = PLAIN.replace("logs:", "traces:");
+
+        assertThat(certain(judge(3, report -> steady(report < 0 ? 100 : 0))))
+                .containsExactly("PAUSE vanished:receiver:file_log:logs");
+    }
+
+    private static List<String> certain(Judgement judgement) {
+        return judgement.symptoms().stream()
+                .filter(Symptom::isCertain)
+                .map(each -> each.grade() + " " + each.subject().id())
+                .toList();
+    }
+
+    private Judgement judge(int reports, IntFunction<FlowFigures> figures) {
+        Configs configs = new Configs(PLAIN, next);
+        DistinctChanges changes =
+                new DistinctChanges(
+                        text -> Optional.of(text.getBytes(StandardCharsets.UTF_8)),
+                        next.equals(PLAIN));
+        changes.sort(List.of(configs));
+        Optional<Instant> at = Optional.of(CHANGE);
+        AnalyzedTarget target =
+                new AnalyzedTarget(
+                        new AgentId(new UUID(0, 1)),
+                        "web-1",
+                        0,
+                        configs,
+                        new RolloutTarget.State(
+                                status, "", "", 1, Optional.empty(), at, at, Optional.empty()),
+                        new AnalyzedTarget.Presence(
+                                true,
+                                false,
+                                false,
+                                false,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()),
+                        Optional.empty());
+        List<FlowSample> after = new ArrayList<>();
+        Instant processStart = CHANGE;
+        for (int report = 0; report < reports; report++) {
+            processStart = restarts.contains(report) ? start(report) : processStart;
+            after.add(
+                    new FlowSample(
+                            processStart, start(report), start(report + 1), figures.apply(report)));
+        }
+        Observation seen =
+                Observation.of(
+                        target,
+                        changes.of(configs).scope(),
+                        Optional.of(
+                                new FlowBaseline(oldProcess(0, figures), true, false, Set.of())),
+                        Optional.of(new AgentFlow(after, Map.of(), Optional.empty())),
+                        List.of());
+        Instant now = start(reports).plusSeconds(2);
+        RoundInput round =
+                new RoundInput(
+                        new RoundInput.Settings(
+                                DataFlowRules.DEFAULT,
+                                INTERVAL,
+                                INTERVAL,
+                                RoundInput.Mode.ONE_FIRST),
+                        new Analysis(
+                                new Analysis.Schedule(now, CHANGE),
+                                new Analysis.Progress(0, 1, Optional.empty()),
+                                StartPermit.through(0, CHANGE),
+                                List.of(),
+                                Set.of(),
+                                List.of()),
+                        0,
+                        Instant.EPOCH,
+                        now);
+        ControlGroup control =
+                new ControlGroup(
+                        List.of(new ControlGroup.Sample(unchanged, 1)),
+                        List.of(new ControlGroup.Sample(changed, 1)),
+                        INTERVAL);
+        return new Judge(round, control).judge(seen, false);
+    }
+
+    private static ControlGroup.Peer peer(int reports, IntFunction<FlowFigures> figures) {
+        AgentSeries series = new AgentSeries(oldProcess(reports, figures));
+        return new ControlGroup.Peer(series, series, false, List.of());
+    }
+
+    private static List<FlowSample> oldProcess(int end, IntFunction<FlowFigures> figures) {
+        return IntStream.range(-BASELINE, end)
+                .mapToObj(report ->
+                        new FlowSample(
+                                start(-BASELINE),
+                                start(report),
+                                start(report + 1),
+                                figures.apply(report)))
+                .toList();
+    }
+
+    private static Instant start(int report) {
+        return CHANGE.plus(INTERVAL.multipliedBy(report));
+    }
+
+    private static FlowFigures steady(double rate) {
+        return flow(rate, rate, 0);
+    }
+
+    private static FlowFigures flow(double accepted, double sent, double failed) {
+        return figures(
+                Map.of(
+                        FILES,
+                        new ComponentFigures(accepted, 0, 0, 0, 0, 0),
+                        BACKEND,
+                        sent(sent, failed)),
+                0);
+    }
+
+    /** The filter passes on a tenth, and the exporter has further items from elsewhere. */
+    private static FlowFigures filtered(double further) {
+        return figures(
+                Map.of(
+                        FILES, new ComponentFigures(100, 0, 0, 0, 0, 0),
+                        FILTER, new ComponentFigures(100, 0, 10, 0, 0, 0),
+                        BACKEND, sent(10 + further, 0)),
+                0);
+    }
+
+    private static ComponentFigures sent(double sent, double failed) {
+        return new ComponentFigures(0, 0, sent, failed, 0, 0);
+    }
+
+    private static FlowFigures figures(
+            Map<ComponentSignal, ComponentFigures> components, double cpu) {
+        return new FlowFigures(components, 100 << 20, cpu);
+    }
+
+    private static ComponentSignal logs(FlowComponentKind kind, String id) {
+        return new ComponentSignal(new ComponentRef(kind, id), FlowSignal.LOGS);
+    }
+}
