@@ -164,8 +164,9 @@ public final class PolicyJson {
                 integer(rules, "maxVolumeDropPercent"),
                 rules.flag("failOnStalledQueue"),
                 rules.flag("failOnMissingReports"),
-                optionalInteger(rules, "maxIncreaseFactor")
-                        .orElse(DataFlowRules.DEFAULT.maxIncreaseFactor()),
+                rules.has("maxIncreaseFactor")
+                        ? rules.number("maxIncreaseFactor")
+                        : DataFlowRules.DEFAULT.maxIncreaseFactor(),
                 rules.optionalFlag("pauseOnNewWarnings").orElse(true),
                 rules.optionalText("onInconclusive").equals(Optional.of("pause")));
     }

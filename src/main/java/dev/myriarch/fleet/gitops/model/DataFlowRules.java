@@ -17,7 +17,7 @@ public record DataFlowRules(
         int maxVolumeDropPercent,
         boolean failOnStalledQueue,
         boolean failOnMissingReports,
-        int maxIncreaseFactor,
+        double maxIncreaseFactor,
         boolean pauseOnNewWarnings,
         boolean pausesIfInconclusive) {
     public static final DataFlowRules DEFAULT =

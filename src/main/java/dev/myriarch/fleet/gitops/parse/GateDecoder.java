@@ -8,6 +8,7 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.fleet.gitops.model.TextForm;
 import dev.myriarch.platform.domain.IssueCode;
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.util.Optional;
@@ -36,23 +37,40 @@ final class GateDecoder {
 
     private static DataFlowRules dataFlow(ObjectView view, Issues issues) {
         DataFlowRules defaults = DataFlowRules.DEFAULT;
-        int increaseFactor = (int) view.integer("maxIncreaseFactor", defaults.maxIncreaseFactor());
-        if (increaseFactor == 1) {
-            issues.error(
-                    IssueCode.POLICY_INVALID,
-                    view.at("maxIncreaseFactor"),
-                    "the factor must be from 2 to 1000, or 0 to allow any increase");
+        boolean isEnabled = view.flag("enabled", defaults.enabled());
+        boolean pausesIfInconclusive = view.text("onInconclusive", "continue").equals("pause");
+        if (pausesIfInconclusive && !isEnabled) {
+            issues.warning(
+                    IssueCode.INVALID_FIELD,
+                    view.at("onInconclusive"),
+                    "pause has no effect with enabled: false; remove one of the two");
         }
         return new DataFlowRules(
-                view.flag("enabled", defaults.enabled()),
+                isEnabled,
                 (int) view.integer("maxFailedPercent", defaults.maxFailedPercent()),
                 (int) view.integer("maxRefusedPercent", defaults.maxRefusedPercent()),
                 (int) view.integer("maxVolumeDropPercent", defaults.maxVolumeDropPercent()),
                 view.flag("failOnStalledQueue", defaults.failOnStalledQueue()),
                 view.flag("failOnMissingReports", defaults.failOnMissingReports()),
-                increaseFactor,
+                increaseFactor(view, issues),
                 view.flag("pauseOnNewWarnings", defaults.pauseOnNewWarnings()),
-                view.text("onInconclusive", "continue").equals("pause"));
+                pausesIfInconclusive);
+    }
+
+    private static double increaseFactor(ObjectView view, Issues issues) {
+        Optional<BigDecimal> written = view.number("maxIncreaseFactor");
+        double factor =
+                written.map(BigDecimal::doubleValue)
+                        .orElse(DataFlowRules.DEFAULT.maxIncreaseFactor());
+        if (factor != 0 && (factor < 2 || factor > 1000)) {
+            issues.error(
+                    IssueCode.POLICY_INVALID,
+                    view.at("maxIncreaseFactor"),
+                    "must be from 2 to 1000, or 0 to allow any increase, not "
+                            + written.orElseThrow());
+            return DataFlowRules.DEFAULT.maxIncreaseFactor();
+        }
+        return factor;
     }
 
     private static SiteLimit siteLimit(ObjectView view) {

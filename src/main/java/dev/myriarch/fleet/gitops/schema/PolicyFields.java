@@ -5,6 +5,7 @@ import static dev.myriarch.fleet.gitops.schema.SchemaFields.COUNT;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.DISPLAY_NAME;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.DURATION;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.NO;
+import static dev.myriarch.fleet.gitops.schema.SchemaFields.NUMBER;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.SELECTOR;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.TEXT;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.TIMEOUT;
@@ -128,8 +129,8 @@ final class PolicyFields {
                             .or(Value.of(true)),
                     optional(
                                     "maxIncreaseFactor",
-                                    new IntType(0, 1000),
-                                    "The rollout pauses if items, memory or CPU rise by more than this factor, which is at least 2; 0 allows any increase.")
+                                    NUMBER,
+                                    "The rollout pauses if items, memory or CPU rise by more than this factor, which is from 2 to 1000; 0 allows any increase.")
                             .or(Value.of(3)),
                     optional(
                                     "pauseOnNewWarnings",

@@ -72,6 +72,19 @@ public final class SchemaCheck {
         error(wrong, node, path, "must be " + expected + ", not " + typeName(node));
     }
 
+    /** For a number, a flag or a duration. Any other field's value may be a secret. */
+    private void invalidScalar(YamlNode node, String path, String expected) {
+        String found = typeName(node);
+        if (node instanceof ScalarNode scalar && !scalar.isNull()) {
+            String quoted = shown(scalar.text());
+            found =
+                    scalar.value() instanceof Value.Text
+                            ? "the text " + quoted
+                            : quoted.substring(1, quoted.length() - 1);
+        }
+        error(wrong, node, path, "must be " + expected + ", not " + found);
+    }
+
     private static String typeName(YamlNode node) {
         return switch (node) {
             case MappingNode _ -> "a map";
@@ -113,12 +126,12 @@ public final class SchemaCheck {
             case FieldType.IntType(long min, long max) -> checkInt(node, path, min, max);
             case FieldType.NumberType _ -> {
                 if (!isNumber(node)) {
-                    invalid(node, path, "a number");
+                    invalidScalar(node, path, "a number");
                 }
             }
             case FieldType.BoolType _ -> {
                 if (!(node instanceof ScalarNode scalar && scalar.value() instanceof Value.Bool)) {
-                    invalid(node, path, "true or false");
+                    invalidScalar(node, path, "true or false");
                 }
             }
             case FieldType.DurationType(boolean positive) -> checkDuration(node, path, positive);
@@ -251,11 +264,11 @@ public final class SchemaCheck {
     private void checkInt(YamlNode node, String path, long min, long max) {
         if (!(node instanceof ScalarNode scalar
                 && scalar.value() instanceof Value.Int(var number))) {
-            invalid(node, path, "an integer");
+            invalidScalar(node, path, "an integer");
         } else if (number.bitLength() > 63
                 || number.longValue() < min
                 || number.longValue() > max) {
-            error(wrong, node, path, "must be from %d to %d".formatted(min, max));
+            invalidScalar(node, path, "from %d to %d".formatted(min, max));
         }
     }
 
@@ -275,7 +288,7 @@ public final class SchemaCheck {
                         ? GoDuration.parse(scalar.text())
                         : Optional.empty();
         if (duration.isEmpty()) {
-            invalid(node, path, "a duration such as 30s or 1h30m");
+            invalidScalar(node, path, "a duration such as 30s or 1h30m");
         } else if (duration.get().nanos() < 0 || (positive && duration.get().nanos() == 0)) {
             error(wrong, node, path, positive ? "must be longer than 0" : "must not be negative");
         }

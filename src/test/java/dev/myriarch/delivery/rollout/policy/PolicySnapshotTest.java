@@ -140,7 +140,7 @@ class PolicySnapshotTest {
                                                         LocalDateTime.parse("2027-01-04T06:00"),
                                                         Optional.of("Europe/Berlin")))),
                                 true,
-                                new DataFlowRules(true, 2, 3, 40, false, false, 10, false, true),
+                                new DataFlowRules(true, 2, 3, 40, false, false, 2.5, false, true),
                                 true));
         Value.Mapping stored = PolicyJson.write(policy);
         assertThat(PolicyJson.read(stored)).isEqualTo(policy);

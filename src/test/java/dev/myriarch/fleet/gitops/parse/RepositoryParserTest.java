@@ -387,15 +387,42 @@ final class RepositoryParserTest {
 
     @Test
     void increaseFactorIsZeroOrFromTwoToAThousand() {
-        for (int valid : List.of(0, 2, 1000)) {
-            assertThat(policy("dataFlow: {maxIncreaseFactor: %d}\n".formatted(valid))).isEmpty();
+        for (String valid : List.of("0", "2", "2.5", "1000")) {
+            assertThat(policy("dataFlow: {maxIncreaseFactor: %s}\n".formatted(valid))).isEmpty();
         }
-        for (String invalid : List.of("-1", "1", "1001", "2.5")) {
+        for (String invalid : List.of("-1", "1", "1.5", "1001")) {
             assertThat(policy("dataFlow: {maxIncreaseFactor: %s}\n".formatted(invalid)))
-                    .as(invalid)
-                    .hasSize(1)
-                    .allMatch(Issue::isError);
+                    .filteredOn(Issue::isError)
+                    .extracting(Issue::message)
+                    .containsExactly(
+                            "must be from 2 to 1000, or 0 to allow any increase, not " + invalid);
         }
+    }
+
+    @Test
+    void aWrongNumberFlagOrDurationIsNamedInItsMessage() {
+        assertThat(
+                        policy(
+                                """
+                                rollbackFailedAgents: yes
+                                healthWait: 30
+                                dataFlow: {maxFailedPercent: 0.5, maxRefusedPercent: 101, maxIncreaseFactor: 3x}
+                                """))
+                .extracting(Issue::message)
+                .containsExactlyInAnyOrder(
+                        "must be true or false, not the text \"yes\"",
+                        "must be a duration such as 30s or 1h30m, not 30",
+                        "must be an integer, not 0.5",
+                        "must be from 0 to 100, not 101",
+                        "must be a number, not the text \"3x\"");
+    }
+
+    @Test
+    void aPauseOnInconclusiveWithoutTheAnalysisIsAWarning() {
+        assertThat(policy("dataFlow: {onInconclusive: pause}\n")).isEmpty();
+        assertThat(policy("dataFlow: {enabled: false, onInconclusive: pause}\n"))
+                .singleElement()
+                .matches(issue -> !issue.isError() && issue.message().contains("has no effect"));
     }
 
     @Test
