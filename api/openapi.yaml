@@ -5591,6 +5591,19 @@ components:
           items: {$ref: "#/components/schemas/RolloutAction"}
         analysis: {$ref: "#/components/schemas/RolloutAnalysis"}
         stillChanged: {$ref: "#/components/schemas/ChangedHosts"}
+        rolledBackAfterFailure: {$ref: "#/components/schemas/RolledBackHosts"}
+    RolledBackHosts:
+      type: object
+      description: >-
+        The failed agents that report their previous configuration again, because the policy has
+        `rollbackFailedAgents`. They still count as failed. Absent if there is none.
+      required: [agents, hosts]
+      properties:
+        agents: {type: integer}
+        hosts:
+          type: array
+          description: Up to 10 of their host names
+          items: {type: string}
     ChangedHosts:
       type: object
       description: >-

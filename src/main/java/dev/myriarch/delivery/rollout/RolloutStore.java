@@ -41,6 +41,12 @@ public interface RolloutStore {
     ChangedHosts stillChanged(Rollout rollout);
 
     /**
+     * The failed targets that {@code rollbackFailedAgents} offered their previous configuration,
+     * and whose agents report it now.
+     */
+    ChangedHosts rolledBackAfterFailure(Rollout rollout);
+
+    /**
      * @param hosts the names of up to ten, failed ones first
      */
     record ChangedHosts(int agents, int failed, List<String> hosts) {

@@ -210,7 +210,14 @@ enum Tool {
     private static Value verdictFirst(Value rollout) {
         Map<String, Value> all = rollout.entriesOrEmpty();
         Map<String, Value> fields = new LinkedHashMap<>();
-        for (String name : List.of("id", "status", "analysis", "stillChanged", "waiting")) {
+        for (String name :
+                List.of(
+                        "id",
+                        "status",
+                        "analysis",
+                        "stillChanged",
+                        "rolledBackAfterFailure",
+                        "waiting")) {
             if (all.containsKey(name)) {
                 fields.put(name, rollout.at(name));
             }

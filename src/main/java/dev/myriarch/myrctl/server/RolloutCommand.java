@@ -201,7 +201,13 @@ public final class RolloutCommand {
                                         acceptable(shown, finding),
                                         OutputText.plain(ResponseFields.text(shown, "fleetName"))),
                 Operation.ACCEPT_ROLLOUT_FINDING,
-                _ -> Map.of("finding", Value.of(finding)));
+                _ -> Map.of("finding", Value.of(finding)),
+                after ->
+                        "Accepted finding %s\n%s%s"
+                                .formatted(
+                                        OutputText.plain(finding),
+                                        new VerdictTracker().news(after),
+                                        VerdictTracker.line(after)));
     }
 
     /** The text of the open finding with this ID; an error that lists the open ones otherwise. */

@@ -40,15 +40,21 @@ final class RolloutControlOptions {
             String verb,
             Operation operation,
             Function<Value, Map<String, Value>> fields) {
-        return run(cli, shown -> verb + " " + RolloutWatch.line(shown), operation, fields);
+        return run(
+                cli,
+                shown -> verb + " " + RolloutWatch.line(shown),
+                operation,
+                fields,
+                RolloutWatch::line);
     }
 
-    /** As above, with a prompt of the action's own. */
+    /** As above, with a prompt and an output of the action's own. */
     int run(
             CliContext cli,
             Function<Value, String> prompt,
             Operation operation,
-            Function<Value, Map<String, Value>> fields) {
+            Function<Value, Map<String, Value>> fields,
+            Function<Value, String> output) {
         return options.run(
                 cli,
                 server -> {
@@ -64,6 +70,6 @@ final class RolloutControlOptions {
                             Map.of("id", ResponseFields.text(before, "id")),
                             new Value.Mapping(body));
                 },
-                RolloutWatch::line);
+                output);
     }
 }

@@ -4,7 +4,9 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Instant;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /** The hosts, start and measured values of one finding of a rollout's analysis. */
 final class FindingDescription {
@@ -37,7 +39,7 @@ final class FindingDescription {
         return out.toString();
     }
 
-    /** The {@code hosts} of a finding or of {@code stillChanged}, and how many are not named. */
+    /** The {@code hosts} of a finding or of a group of agents, and how many are not named. */
     static String hosts(Value subject) {
         List<String> names = subject.at("hosts").textsOrEmpty();
         long more = ResponseFields.number(subject, "agents") - names.size();
@@ -49,16 +51,18 @@ final class FindingDescription {
                 : "%s and %d more".formatted(String.join(", ", names), more);
     }
 
-    /** The control group in the last period, or in the one before if its reports are later. */
+    /** The control group's mean since the change: one period can fall between two scrapes. */
     private static String control(Value finding) {
-        return ResponseFields.list(finding, "series").reversed().stream()
-                .limit(2)
-                .filter(point -> ResponseFields.at(point, "control").isPresent())
-                .findFirst()
-                .map(point ->
-                        value(finding, ResponseFields.decimal(point, "control"))
-                                + " on unchanged hosts")
-                .orElse("");
+        String changedAt = ResponseFields.text(finding, "changedAt");
+        Instant from = changedAt.isEmpty() ? Instant.MIN : Instant.parse(changedAt);
+        OptionalDouble mean =
+                ResponseFields.list(finding, "series").stream()
+                        .filter(point -> ResponseFields.at(point, "control").isPresent())
+                        .filter(point ->
+                                Instant.parse(ResponseFields.text(point, "at")).isAfter(from))
+                        .mapToDouble(point -> ResponseFields.decimal(point, "control"))
+                        .average();
+        return mean.isEmpty() ? "" : value(finding, mean.getAsDouble()) + " on unchanged hosts";
     }
 
     private static String value(Value finding, double value) {

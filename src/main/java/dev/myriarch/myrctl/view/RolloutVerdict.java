@@ -38,7 +38,7 @@ public final class RolloutVerdict {
         return open;
     }
 
-    /** Empty if the rollout has no checks, has not stopped, and left no failed host changed. */
+    /** Empty if the rollout has no checks, has not stopped, and has no failed host to name. */
     public String text() {
         List<String> lines = new ArrayList<>();
         if (ResponseFields.at(rollout, "analysis").isPresent()) {
@@ -65,6 +65,9 @@ public final class RolloutVerdict {
                 lines.add("Unproven: " + part);
             }
         }
+        ResponseFields.at(rollout, "rolledBackAfterFailure")
+                .map(FindingDescription::hosts)
+                .ifPresent(hosts -> lines.add("Returned to the previous configuration: " + hosts));
         if (ResponseFields.at(rollout, "stillChanged").isPresent()) {
             lines.add(stillChanged());
         }
@@ -83,7 +86,8 @@ public final class RolloutVerdict {
                 field(rollout, "analysis.result"),
                 open.stream().map(each -> field(each, "id") + field(each, "agents")).toList(),
                 field(rollout, "analysis.unproven"),
-                field(rollout, "stillChanged.agents"));
+                field(rollout, "stillChanged.agents"),
+                field(rollout, "rolledBackAfterFailure.agents"));
     }
 
     /**

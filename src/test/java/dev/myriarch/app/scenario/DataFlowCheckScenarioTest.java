@@ -100,7 +100,10 @@ class DataFlowCheckScenarioTest {
         assertThat(wrong.err()).contains("\n  vanished:exporter:otlp_http/gateway:logs  # ");
 
         CommandRun accepted = myrctl(server, command + " --yes");
-        assertThat(accepted.out()).as(accepted.transcript()).startsWith("web: running");
+        assertThat(accepted.out())
+                .as(accepted.transcript())
+                .startsWith("Accepted finding vanished:")
+                .contains("\nweb: running");
         assertThat(myrctl(server, "rollout watch web --timeout=2m").out())
                 .contains("Accepted by ", "web: completed");
     }

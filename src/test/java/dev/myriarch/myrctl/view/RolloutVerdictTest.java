@@ -13,7 +13,11 @@ class RolloutVerdictTest {
             {"id": "exports_fail:exporter:otlp:logs", "severity": "%s", "wave": 0, "agents": 3,
              "hosts": ["web-1", "web-2"], "text": "otlp: 401, 98 %% of logs dropped",
              "since": "2026-01-01T10:00:00.5Z", "unit": "percent", "before": 0, "after": 98.04,
-             "series": [{"changed": 98, "control": 0.5}, {"changed": 98}]}
+             "changedAt": "2026-01-01T09:59:40Z",
+             "series": [{"at": "2026-01-01T09:59:40Z", "changed": 0, "control": 30},
+                        {"at": "2026-01-01T09:59:50Z", "changed": 98, "control": 0.9},
+                        {"at": "2026-01-01T10:00:00Z", "changed": 98, "control": 0.1},
+                        {"at": "2026-01-01T10:00:10Z", "changed": 98}]}
             """;
 
     private static Value rollout(String status, String findings, String fields) {
@@ -114,6 +118,18 @@ class RolloutVerdictTest {
 
         assertThat(text("completed", "", changed))
                 .contains("Failed, and still running the change: web-1\n");
+    }
+
+    @Test
+    void namesTheFailedHostsThatHaveTheirPreviousConfigurationAgain() {
+        String hosts =
+                """
+                "stillChanged": {"agents": 0, "hosts": [], "failedAgents": 0},
+                "rolledBackAfterFailure": {"agents": 2, "hosts": ["web-1"]}
+                """;
+
+        assertThat(text("paused", LOSS.formatted("fail"), hosts))
+                .contains("Returned to the previous configuration: web-1 and 1 more\n");
     }
 
     @Test

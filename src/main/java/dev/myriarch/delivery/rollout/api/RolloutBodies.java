@@ -25,6 +25,7 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.platform.gen.ChangedHostsDto;
 import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.NewReferenceDto;
+import dev.myriarch.platform.gen.RolledBackHostsDto;
 import dev.myriarch.platform.gen.RolloutActionDto;
 import dev.myriarch.platform.gen.RolloutCommitDto;
 import dev.myriarch.platform.gen.RolloutCountsDto;
@@ -91,6 +92,11 @@ public final class RolloutBodies {
                         .map(FindingTexts::withHosts));
     }
 
+    /** The agents that keep a stopped or failed change, and the failed ones that no longer do. */
+    record Hosts(
+            Optional<RolloutStore.ChangedHosts> stillChanged,
+            Optional<RolloutStore.ChangedHosts> rolledBack) {}
+
     /**
      * @param names of principals by their references
      */
@@ -98,7 +104,7 @@ public final class RolloutBodies {
             RolloutView view,
             RolloutWaiting waiting,
             RolloutFailures failures,
-            Optional<RolloutStore.ChangedHosts> changed,
+            Hosts hosts,
             Optional<Estimate> estimate,
             CommitLookup.Cause cause,
             Person person,
@@ -147,8 +153,11 @@ public final class RolloutBodies {
                 estimate.map(RolloutBodies::estimate),
                 ActionRules.actions(view, person).stream().map(RolloutBodies::action).toList(),
                 AnalysisBodies.of(rollout, view.policy(), names, seesFleet),
-                changed.map(
-                        each -> new ChangedHostsDto(each.agents(), each.hosts(), each.failed())));
+                hosts.stillChanged()
+                        .map(each ->
+                                new ChangedHostsDto(each.agents(), each.hosts(), each.failed())),
+                hosts.rolledBack()
+                        .map(each -> new RolledBackHostsDto(each.agents(), each.hosts())));
     }
 
     public static RolloutEstimateDto estimate(Estimate estimate) {

@@ -238,7 +238,8 @@ public final class RolloutHandlers {
                                 view,
                                 RolloutWaiting.of(view, now),
                                 rollouts.failures(view.rollout()),
-                                stillChanged(view.rollout()),
+                                new RolloutBodies.Hosts(
+                                        stillChanged(view.rollout()), rolledBack(view.rollout())),
                                 estimates.of(view, now),
                                 commits.cause(
                                         view.rollout(), request.required(Principal.class).fleets()),
@@ -256,6 +257,13 @@ public final class RolloutHandlers {
                 ? Optional.empty()
                 : Optional.of(rollouts.stillChanged(rollout))
                         .filter(hosts -> isStopped || hosts.agents() > 0);
+    }
+
+    private Optional<RolloutStore.ChangedHosts> rolledBack(Rollout rollout) {
+        return rollout.counts().of(TargetStatus.FAILED) == 0
+                ? Optional.empty()
+                : Optional.of(rollouts.rolledBackAfterFailure(rollout))
+                        .filter(hosts -> hosts.agents() > 0);
     }
 
     private ApiResponse targets(ApiRequest request) {

@@ -415,6 +415,8 @@ final class AnalysisSteps {
                 && draft.waves().stream().noneMatch(wave -> wave.status() == WaveStatus.FAILED)
                 && !ConfigGate.isHeld(rollout)) {
             resume(draft, "resumed");
+        } else if (!pausing(draft).isEmpty()) {
+            followPause(draft);
         }
     }
 

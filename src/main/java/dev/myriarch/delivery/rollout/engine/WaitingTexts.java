@@ -88,15 +88,22 @@ final class WaitingTexts {
             case UPDATER_OFFLINE -> "the host's updater is not connected";
             case NO_UPDATER -> "no updater is linked to the collector";
             case WAVE -> "earlier waves have not finished";
-            case CHECK ->
-                    view.target().state().status().isRunning()
-                            ? "checking the data flow with the change"
-                            : "the change is being tried on one host first";
+            case CHECK -> check(context, view.target());
             case OPERATOR -> "the rollout is stopped";
             case OUTDATED -> "Git now has a newer configuration for the agent";
             case LEADER -> "there is no leader";
             case READ_ONLY -> "an administrator has stopped all changes";
         };
+    }
+
+    private static String check(DecisionContext context, RolloutTarget target) {
+        if (!target.state().status().isRunning()) {
+            return "the change is being tried on one host first";
+        }
+        return target.observations().isSuspect()
+                        && AnalysisSteps.isPausedForFindings(context.rollout())
+                ? "waiting for a decision on a finding"
+                : "checking the data flow with the change";
     }
 
     private static String updaterDisagrees(TargetView view) {

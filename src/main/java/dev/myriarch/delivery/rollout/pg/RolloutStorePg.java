@@ -123,14 +123,27 @@ public final class RolloutStorePg implements RolloutStore {
 
     @Override
     public ChangedHosts stillChanged(Rollout rollout) {
+        return hosts(
+                TargetSql.STILL_CHANGED,
+                parameters ->
+                        parameters
+                                .uuid(rollout.id().uuid())
+                                .bool(rollout.state().status().isStopped())
+                                .bool(rollout.change().kind() == RolloutKind.CONFIG));
+    }
+
+    @Override
+    public ChangedHosts rolledBackAfterFailure(Rollout rollout) {
+        return hosts(
+                TargetSql.ROLLED_BACK_AFTER_FAILURE,
+                parameters -> parameters.uuid(rollout.id().uuid()));
+    }
+
+    private ChangedHosts hosts(String sql, Jdbc.Binder binder) {
         List<ChangedHosts> rows =
                 database.list(
-                        TargetSql.STILL_CHANGED,
-                        parameters ->
-                                parameters
-                                        .uuid(rollout.id().uuid())
-                                        .bool(rollout.state().status().isStopped())
-                                        .bool(rollout.change().kind() == RolloutKind.CONFIG),
+                        sql,
+                        binder,
                         row ->
                                 new ChangedHosts(
                                         row.integer("agents"),

@@ -110,6 +110,15 @@ final class TargetSql {
             ORDER BY t.status <> 'failed', t.wave, t.host_name LIMIT 10
             """;
 
+    static final String ROLLED_BACK_AFTER_FAILURE =
+            """
+            SELECT t.host_name, count(*) OVER ()::integer AS agents, count(*) OVER ()::integer AS failed
+            FROM rollout_targets t CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a
+            WHERE t.rollout_id = ? AND t.status = 'failed' AND t.observations -> 'wasRolledBack' = 'true'
+              AND a.remote_config_hash = t.from_ref AND a.failed_config_hash IS DISTINCT FROM t.from_ref
+            ORDER BY t.wave, t.host_name LIMIT 10
+            """;
+
     static final String COUNT_CHANGES =
             """
             SELECT count(DISTINCT (from_ref, to_ref)) AS total FROM rollout_targets

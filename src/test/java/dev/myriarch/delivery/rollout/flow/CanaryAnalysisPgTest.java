@@ -75,6 +75,7 @@ final class CanaryAnalysisPgTest {
             assertThat(measured.series().getLast().changed()).isEqualTo(100);
             assertThat(measured.series().getLast().control()).contains(0.0);
             assertThat(fleet.database.rollouts().stillChanged(paused).failed()).isEqualTo(1);
+            assertThat(fleet.database.rollouts().rolledBackAfterFailure(paused).agents()).isZero();
         }
     }
 
@@ -102,6 +103,8 @@ final class CanaryAnalysisPgTest {
             assertThat(status(fleet)).isEqualTo(PAUSED);
             assertThat(running(fleet, 3, "good")).hasSize(3);
             assertThat(fleet.database.rollouts().stillChanged(fleet.rollout()).agents()).isZero();
+            assertThat(fleet.database.rollouts().rolledBackAfterFailure(fleet.rollout()).hosts())
+                    .hasSize(1);
 
             fleet.act(OperatorAction.RETRY_FAILED);
             assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
@@ -137,12 +140,15 @@ final class CanaryAnalysisPgTest {
                     .hasMessageContaining("these are open: volume_fell:receiver");
 
             fleet.act(OperatorAction.ACCEPT_FINDING, "volume_fell:receiver:otlp:logs");
+            assertThat(fleet.rollout().state().reason())
+                    .as("in the response to the acceptance")
+                    .doesNotContain("otlp: logs fell");
             fleet.runFor(MINUTES);
 
             assertThat(status(fleet)).isEqualTo(PAUSED);
             assertThat(open(fleet)).containsExactly("output_fell:exporter:otlp_http/gateway:logs");
-            assertThat(fleet.rollout().state().reason()).doesNotContain("otlp: logs fell");
             assertThat(fleet.started()).containsExactly("verifying");
+            assertThat(fleet.waits()).contains("waiting for a decision on a finding");
 
             fleet.act(OperatorAction.ACCEPT_FINDING, "output_fell:exporter:otlp_http/gateway:logs");
             assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);

@@ -7,11 +7,15 @@ import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.dataflow.AgentReport;
 import dev.myriarch.fleet.dataflow.pg.ReportWriterPg;
@@ -256,6 +260,17 @@ final class ReportingFleet implements AutoCloseable {
                 .filter(target -> target.state().startedAt().isPresent())
                 .map(target ->
                         (target.state().status().text() + " " + target.state().reason()).strip())
+                .toList();
+    }
+
+    /** What the open targets wait for. */
+    List<String> waits() {
+        RolloutView view =
+                new RolloutViewsPg(database.database())
+                        .shown(rollout().id(), RolloutView.Surroundings.calm(Duration.ZERO))
+                        .orElseThrow();
+        return RolloutWaiting.of(view, database.clock().instant()).targets().values().stream()
+                .map(Waiting::text)
                 .toList();
     }
 

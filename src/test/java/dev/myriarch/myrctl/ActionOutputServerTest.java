@@ -1,0 +1,76 @@
+package dev.myriarch.myrctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.testing.RawServer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an action prints for a given response of the server. */
+final class ActionOutputServerTest {
+    private static final String ID = "01990000-0000-7000-8000-0000aabbccdd";
+    private static final String PAUSED =
+            """
+            {"id": "%s", "fleetName": "web", "status": "paused", "waves": [{"name": "canary"}],
+             "actions": [{"action": "accept-finding", "allowed": true}], "waiting": {"text": "b stopped"},
+             "analysis": {"findings": [{"id": "vanished:b", "severity": "pause", "text": "b stopped"},
+                                       {"id": "vanished:a", "severity": "pause", "text": "a stopped"%s}]}}
+            """;
+
+    @TempDir private Path folder;
+
+    @Test
+    void acceptingAFindingConfirmsItAndListsTheOpenOnes() throws IOException {
+        CommandRun run =
+                run(
+                        PAUSED.formatted(ID, ""),
+                        PAUSED.formatted(ID, ", \"acceptedAt\": \"2026-01-01T10:00:00Z\""),
+                        "rollout accept-finding " + ID + " vanished:a --yes");
+
+        assertThat(run.out())
+                .as(run.transcript())
+                .startsWith(
+                        "Accepted finding vanished:a\nVerdict: needs a decision, 1 open finding\n")
+                .contains("accept-finding aabbccdd vanished:b")
+                .endsWith("; finding 1\n");
+    }
+
+    @Test
+    void aBulkActionPrintsTheWarningsOfItsSearch() throws IOException {
+        CommandRun run =
+                run(
+                        "{\"items\": [], \"total\": 0, \"warnings\": [\"two meanings\"]}",
+                        "{}",
+                        "agent restart -q component=api --yes");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("warning: two meanings", "nothing was done");
+    }
+
+    private CommandRun run(String toGet, String toPost, String arguments) throws IOException {
+        try (RawServer server =
+                new RawServer(socket -> {
+                    String body = RawServer.head(socket).startsWith("GET") ? toGet : toPost;
+                    socket.getOutputStream()
+                            .write(
+                                    "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+                                            .formatted(body.length(), body)
+                                            .getBytes(StandardCharsets.US_ASCII));
+                    // Closing with an unread request body would reset the connection.
+                    socket.getInputStream().readAllBytes();
+                })) {
+            return CommandRun.in(
+                    folder,
+                    Map.of(
+                            "MYRCTL_SERVER",
+                            "http://127.0.0.1:" + server.port(),
+                            "MYRCTL_TOKEN",
+                            "myra_x"),
+                    arguments.split(" "));
+        }
+    }
+}
