@@ -5,20 +5,25 @@ import dev.myriarch.platform.domain.IssueCode;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /**
  * The files of a repository folder that count, found without reading them: {@code *.yaml} and
  * {@code *.yml}, except files and folders that begin with a dot, and below {@code samples/} only
- * those of {@code samples/agents/}. Symbolic links are not followed.
+ * those of {@code samples/agents/}. The folder itself may be a symbolic link, and any folder may be
+ * a Kubernetes volume; no other link is followed.
  *
  * @param found sorted by path
  * @param issues what is no regular file, what exceeds a limit, and what is ignored unexpectedly
@@ -37,8 +42,12 @@ record DirectoryListing(List<Found> found, List<Issue> issues) {
     /** A file as the walk saw it. */
     record Found(String path, Path file, long size, Instant modified, String identity) {}
 
-    static DirectoryListing of(Path root, RepositoryLimits limits) throws IOException {
-        Walk walk = new Walk(root, limits);
+    /**
+     * @param root a real path
+     */
+    static DirectoryListing of(Path root, RepositoryLimits limits, ResolvedLinks links)
+            throws IOException {
+        Walk walk = new Walk(root, limits, links);
         Files.walkFileTree(root, Set.of(), MAX_DEPTH, walk);
         walk.found.sort(Comparator.comparing(Found::path));
         walk.issues.addAll(walk.ignored.warnings(walk.found.stream().map(Found::path).toList()));
@@ -123,20 +132,56 @@ record DirectoryListing(List<Found> found, List<Issue> issues) {
         private final List<Found> found = new ArrayList<>();
         private final List<Issue> issues = new ArrayList<>();
         private final IgnoredFiles ignored = new IgnoredFiles();
+        private final ResolvedLinks links;
+
+        /** By mount point, the directory with the current files of a volume. */
+        private final Map<Path, Path> volumes = new HashMap<>();
+
         private int visits;
 
-        Walk(Path root, RepositoryLimits limits) {
+        Walk(Path root, RepositoryLimits limits, ResolvedLinks links) {
+            this.links = links;
             this.root = root;
             this.limits = limits;
         }
 
         @Override
-        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return entersFolder(path(folder)) ? proceed() : FileVisitResult.SKIP_SUBTREE;
+        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
+                throws IOException {
+            if (isData(folder)) {
+                return proceed();
+            }
+            if (isReplaced(folder) || !entersFolder(path(folder))) {
+                return FileVisitResult.SKIP_SUBTREE;
+            }
+            links.volumeData(folder).ifPresent(data -> volumes.put(folder, data));
+            return proceed();
+        }
+
+        private boolean isData(Path folder) {
+            return folder.equals(volumes.get(folder.getParent()));
+        }
+
+        /** Whether an entry of a volume has something else than its link, such as another mount. */
+        private boolean isReplaced(Path entry) throws IOException {
+            Path parent = entry.getParent();
+            if (parent == null || !isData(parent)) {
+                return false;
+            }
+            Path visible = parent.resolveSibling(entry.getFileName());
+            return Files.exists(visible, LinkOption.NOFOLLOW_LINKS)
+                    && !ResolvedLinks.isVolumeEntry(visible);
         }
 
         @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+                throws IOException {
+            // The kubelet adds and removes these links only after it has replaced the data.
+            if (isReplaced(file)
+                    || (volumes.containsKey(file.getParent())
+                            && ResolvedLinks.isVolumeEntry(file))) {
+                return proceed();
+            }
             String path = path(file);
             boolean inSamples = path.startsWith("samples/") && !path.startsWith("samples/agents/");
             boolean hidden = file.getFileName().toString().startsWith(".");
@@ -185,7 +230,15 @@ record DirectoryListing(List<Found> found, List<Issue> issues) {
         }
 
         private String path(Path file) {
-            return root.relativize(file).toString().replace('\\', '/');
+            StringJoiner path = new StringJoiner("/");
+            Path current = root;
+            for (Path name : root.relativize(file)) {
+                current = current.resolve(name);
+                if (!isData(current)) {
+                    path.add(name.toString());
+                }
+            }
+            return path.toString().replace('\\', '/');
         }
     }
 }

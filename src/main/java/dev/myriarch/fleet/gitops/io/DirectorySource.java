@@ -27,6 +27,9 @@ public final class DirectorySource implements RepositorySource {
     /** A file that changed so shortly before a look may change again without a new time. */
     private static final Duration UNSETTLED = Duration.ofSeconds(2);
 
+    /** How often a fetch starts again because a link was replaced while it read. */
+    private static final int ATTEMPTS = 3;
+
     private final Path root;
     private final RepositoryLimits limits;
     private final InstantSource clock;
@@ -47,12 +50,25 @@ public final class DirectorySource implements RepositorySource {
 
     @Override
     public Fetch fetch(Optional<String> known, Optional<String> since) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            ResolvedLinks links = new ResolvedLinks();
+            Fetch fetch = fetch(known, links);
+            if (links.areUnchanged()) {
+                return fetch;
+            }
+        }
+        return new Fetch.Failed(
+                "the directory changed while it was being read (%s)".formatted(root));
+    }
+
+    private Fetch fetch(Optional<String> known, ResolvedLinks links) {
         try {
             if (!Files.isDirectory(root)) {
                 return new Fetch.Failed("the directory %s does not exist".formatted(root));
             }
+            Path real = links.resolve(root);
             Instant now = clock.instant();
-            DirectoryListing listing = DirectoryListing.of(root, limits);
+            DirectoryListing listing = DirectoryListing.of(real, limits, links);
             if (listing.found().isEmpty() && listing.issues().stream().noneMatch(Issue::isError)) {
                 return new Fetch.Failed(
                         "the directory %s contains no YAML files: is it the right one, and is it mounted?"
