@@ -139,6 +139,24 @@ describe('the page of the agents', () => {
     expect(api.requests.filter((each) => each.endsWith('/actions/restart'))).toHaveLength(7);
   });
 
+  it('names the freeze that a restart would break', async () => {
+    const api = await startApi();
+    const calendar = await get('/windows');
+    const now = { from: calendar.from, to: calendar.to, freeze: 'audit' };
+    const [berlin, chicago] = calendar.items;
+    api.override('/windows', {
+      status: 200,
+      body: { ...calendar, items: [{ ...berlin, spans: [now] }, chicago] },
+    });
+    renderPage(<AgentsPage />, '/agents?q=gw-');
+    fireEvent.click(await screen.findByLabelText('Select all on this page'));
+    await waitFor(() => expect(screen.getByRole('button', { name: 'Restart…' }).title).toBe(''));
+    fireEvent.click(screen.getByRole('button', { name: 'Restart…' }));
+    expect((await screen.findByText(/the freeze/)).textContent).toContain(
+      'the freeze “audit” of fleet gateways, which is in effect for hosts in Europe/Berlin.',
+    );
+  });
+
   it('keeps a selection over pages and drops it with the filter', async () => {
     await startApi();
     renderPage(<AgentsPage />, '/agents');

@@ -8,6 +8,7 @@ import { Button } from '../../shared/ui/Button';
 import { FormDialog } from '../../shared/ui/FormDialog';
 import styles from './BulkActions.module.css';
 import { BULK_ACTIONS, type BulkAction, type BulkResult, runBulk } from './bulk';
+import { FreezeWarnings } from './FreezeWarnings';
 import type { Selection } from './selection';
 
 /** Hosts that a dialog or a result names. */
@@ -92,6 +93,7 @@ export function BulkActions({
         >
           <p className={styles.hosts}>{hostList(asked.agents)}</p>
           <p>{asked.action.explanation}</p>
+          {asked.action.breaksFreezes && <FreezeWarnings agents={asked.agents} />}
           {skipped > 0 && <p>{plural(skipped, `${asked.action.skips} agent`)} will be skipped.</p>}
         </FormDialog>
       )}

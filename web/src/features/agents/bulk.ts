@@ -9,6 +9,8 @@ export type BulkAction = {
   explanation: string;
   /** Agents with this connection status are left out, because the server would reject them. */
   skips?: AgentSummary['status'];
+  /** It interrupts collectors, also while their fleet is frozen. */
+  breaksFreezes?: boolean;
   send: (id: string) => Promise<unknown>;
 };
 
@@ -20,6 +22,7 @@ export const BULK_ACTIONS: readonly BulkAction[] = [
     explanation:
       "The collectors restart at once, not in waves, with their current configuration. Data may be lost while they're down.",
     skips: 'offline',
+    breaksFreezes: true,
     send: (id) => post('/agents/{id}/actions/restart', undefined, { path: { id } }),
   },
   {

@@ -61,11 +61,11 @@ export function rolloutChangesQuery(id: string) {
   });
 }
 
-/** Windows and freezes of seven days, and what would start at a time. */
+/** Windows and freezes of seven days, and what would start at a time; empty for now. */
 export function windowsQuery(at: string) {
   return queryOptions({
     queryKey: rolloutKeys.windows(at),
-    queryFn: ({ signal }) => get('/windows', { query: { at }, signal }),
+    queryFn: ({ signal }) => get('/windows', { query: at ? { at } : {}, signal }),
     placeholderData: keepPreviousData,
     refetchInterval: 60_000,
   });

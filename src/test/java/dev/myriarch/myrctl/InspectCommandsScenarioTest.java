@@ -25,6 +25,15 @@ class InspectCommandsScenarioTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String FLEET = "linux-hosts";
     private static final int AGENTS = 8;
+    private static final String FROZEN =
+            """
+            apiVersion: myriarch.dev/v1alpha1
+            kind: RolloutPolicy
+            metadata: {name: default}
+            spec:
+              freezes:
+                - {name: audit, from: "2020-01-01T00:00", to: "2099-01-01T00:00"}
+            """;
 
     @TempDir private static Path folder;
     private static DevServer server;
@@ -34,6 +43,7 @@ class InspectCommandsScenarioTest {
     @BeforeAll
     static void start() {
         QuickstartCopy repository = QuickstartCopy.in(folder.resolve("repository"));
+        repository.write("policies/default.yaml", FROZEN);
         server = DevServer.withFleet(repository.folder(), folder.resolve("state"), AGENTS);
         Await.until("all agents", LIMIT, () -> ids("kind=collector").size() >= AGENTS);
         String search = "fleet=" + FLEET + " health=healthy sync=in_sync";
@@ -204,6 +214,37 @@ class InspectCommandsScenarioTest {
                 .containsExactlyInAnyOrderElementsOf(selected);
         Await.until("the audit entries", LIMIT, () -> resynced().size() >= selected.size());
         assertThat(resynced()).containsExactlyInAnyOrderElementsOf(selected);
+    }
+
+    @Test
+    void bulkRestartNamesTheFreezeBeforeItAsks() {
+        String search = "fleet=" + FLEET;
+        String warning = "warning: this ignores the freeze \"audit\" of fleet " + FLEET;
+
+        assertThat(
+                        CommandRun.typing(
+                                        folder,
+                                        environment(),
+                                        "n\n",
+                                        "agent",
+                                        "restart",
+                                        "-q",
+                                        search)
+                                .err())
+                .startsWith(warning)
+                .containsOnlyOnce("warning")
+                .contains("nothing was done");
+        assertThat(
+                        CommandRun.typing(
+                                        folder,
+                                        environment(),
+                                        "n\n",
+                                        "agent",
+                                        "resync",
+                                        "-q",
+                                        search)
+                                .err())
+                .doesNotContain("freeze");
     }
 
     private static List<String> resynced() {

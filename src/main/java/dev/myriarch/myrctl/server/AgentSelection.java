@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -72,6 +73,9 @@ final class AgentSelection {
         }
         try (RestClient server = options.connect(cli)) {
             List<Value> agents = select(cli, server, search);
+            if (operation == Operation.RESTART_AGENT) {
+                warnOfFreezes(cli, server, agents);
+            }
             confirmation.ask(
                     cli,
                     "%s %s at once (%s)"
@@ -98,6 +102,16 @@ final class AgentSelection {
                             .formatted(found.total(), MAX_AGENTS));
         }
         return found.items();
+    }
+
+    private static void warnOfFreezes(CliContext cli, RestClient server, List<Value> agents) {
+        Set<String> fleets =
+                agents.stream()
+                        .map(each -> ResponseFields.text(each, "fleetName"))
+                        .collect(Collectors.toSet());
+        FreezeWarnings.of(server.get(Operation.GET_WINDOWS, Map.of(), List.of()), fleets)
+                .forEach(text -> cli.err().println("warning: " + OutputText.plain(text)));
+        cli.err().flush();
     }
 
     private static String hosts(List<Value> agents) {
