@@ -190,7 +190,7 @@ public final class RolloutCapability implements Capability {
                                                                 database, core.clock())),
                                         core.metrics()),
                                 rollouts,
-                                new CommitAuthorsPg(core.database()),
+                                new CommitAuthorsPg(core.database(), authors),
                                 new StoppedChanges(
                                                 core.stores().inventory().agents(),
                                                 core.repository().baselines())

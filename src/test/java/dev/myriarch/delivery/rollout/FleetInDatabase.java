@@ -139,7 +139,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                 AuditLogPg::new,
                                 transaction -> new KeyValueStorePg(transaction, clock)),
                         rollouts(),
-                        new CommitAuthorsPg(database),
+                        new CommitAuthorsPg(database, AuthorAliases.NONE),
                         new StoppedChanges(agents, baselines)::among,
                         new PinnedRevisions(
                                 database.equals(database())

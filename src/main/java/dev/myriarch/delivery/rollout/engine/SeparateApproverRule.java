@@ -46,7 +46,7 @@ public final class SeparateApproverRule {
                 instanceof Value.Text(String authors))) {
             return Optional.of(
                     "the policy requires someone other than the author, but the author is unknown: the commit,"
-                            + " or one synced with it, has no email address");
+                            + " or one synced with it, has no email address; abort the rollout and commit again");
         }
         if (person.email().isEmpty()) {
             return Optional.of(
@@ -77,7 +77,7 @@ public final class SeparateApproverRule {
                 .map(author ->
                         ("the policy requires someone other than the author, but the author is unknown: a commit"
                                         + " since the fleet's last completed rollout has a no-reply address at %s; an administrator can add it to"
-                                        + " rollouts.authorAliases")
+                                        + " rollouts.authorAliases, or you can abort the rollout and commit again")
                                 .formatted(author.substring(author.lastIndexOf('@') + 1)));
     }
 

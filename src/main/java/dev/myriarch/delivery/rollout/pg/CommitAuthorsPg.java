@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.AuthorAliases;
+import java.util.Set;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.lib.db.Jdbc;
@@ -11,8 +13,8 @@ import java.util.TreeSet;
 public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
     /**
      * Those of the newest revision, and of revisions that had to wait for the rollout before. When
-     * that one was overtaken, its changes are still to come. An operator who ends one whose authors
-     * are unknown ends that too, or nobody could ever approve again. A revision without a commit,
+     * that one was overtaken, its changes are still to come. A stopped rollout passes on only the
+     * authors who are known, or nobody could ever approve again. A revision without a commit,
      * as that of a folder, has an unknown author beside the known ones. Revisions also wait for
      * reverts, restarts and pins.
      */
@@ -20,7 +22,7 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
             """
             WITH asked (fleet, kind) AS (VALUES (?::text, ?::text)),
             last AS (
-              SELECT created_at, coalesce(finished_at, 'infinity') AS ended_at, status,
+              SELECT id, created_at, coalesce(finished_at, 'infinity') AS ended_at, status,
                 annotations->>'authorEmail' AS emails
               FROM rollouts WHERE fleet = (SELECT fleet FROM asked) AND kind = (SELECT kind FROM asked)
                 AND annotations ->> 'purpose' IS NULL
@@ -33,7 +35,7 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
               UNION ALL
               SELECT pinned_since, updated_at FROM fleet_pins JOIN asked USING (fleet)
               WHERE kind = 'config' AND updated_at > coalesce((SELECT created_at FROM last), '-infinity'))
-            SELECT coalesce(c.author_email, '') AS emails
+            SELECT coalesce(c.author_email, '') AS emails, false AS stopped
             FROM (
               SELECT ?::text AS revision
               UNION
@@ -42,29 +44,40 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
               WHERE s.result = 'applied') brought
             LEFT JOIN gitops_commits c USING (revision)
             UNION
-            SELECT coalesce(emails, '') FROM last
+            SELECT coalesce(emails, ''), status IN ('aborted', 'failed', 'rolled_back') FROM last
             WHERE status <> 'completed'
-              AND (emails IS NOT NULL OR status NOT IN ('aborted', 'failed', 'rolled_back'))
             """;
 
     private final Jdbc jdbc;
+    private final AuthorAliases aliases;
 
-    public CommitAuthorsPg(Jdbc jdbc) {
+    public CommitAuthorsPg(Jdbc jdbc, AuthorAliases aliases) {
         this.jdbc = jdbc;
+        this.aliases = aliases;
     }
+
+    /**
+     * @param emails each in a line; empty if an author is unknown
+     * @param stopped they are those of a rollout that was stopped
+     */
+    private record Authors(String emails, boolean stopped) {}
 
     @Override
     public Optional<String> emailsOf(String fleet, RolloutKind kind, String revision) {
-        List<String> found =
+        Set<String> emails = new TreeSet<>();
+        for (Authors each :
                 jdbc.list(
                         EMAILS,
                         parameters -> parameters.text(fleet).text(kind.text()).text(revision),
-                        row -> row.text("emails"));
-        return found.contains("")
-                ? Optional.empty()
-                : Optional.of(
-                        String.join(
-                                "\n",
-                                new TreeSet<>(found.stream().flatMap(String::lines).toList())));
+                        row -> new Authors(row.text("emails"), row.bool("stopped")))) {
+            if (each.emails().isEmpty() && !each.stopped()) {
+                return Optional.empty();
+            }
+            each.emails()
+                    .lines()
+                    .filter(email -> !each.stopped() || aliases.identity(email).isPresent())
+                    .forEach(emails::add);
+        }
+        return Optional.of(String.join("\n", emails));
     }
 }

@@ -25,6 +25,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may approve a commit where the policy wants another person than its author. */
 class SeparateApproverRulePgTest {
@@ -128,6 +130,43 @@ class SeparateApproverRulePgTest {
         assertThat(refusal(aliases, "ada@example.com")).get().asString().contains("you wrote");
         assertThat(refusal(aliases, "ada@home.example")).get().asString().contains("you wrote");
         assertThat(refusal(aliases, "eve@example.com")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1+mallory@users.noreply.github.com"})
+    void anAbortEndsTheBlockByAnUnknownAuthor(String unknown) {
+        commitBy(Optional.of(unknown));
+        commitBy(Optional.of("bob@example.com"), "r3", "zpages");
+        isRefused(Optional.of("eve@example.com"), "abort the rollout and commit again");
+
+        abort();
+        commitBy(Optional.of("ada@example.com"), "r4", "health_check");
+
+        isRefused(Optional.of("ada@example.com"), "you wrote the commit");
+        assertThat(approve(Optional.of("eve@example.com")).state().status())
+                .isEqualTo(RolloutStatus.RUNNING);
+    }
+
+    @Test
+    void theKnownAuthorsOfAnAbortedRolloutStillCount() {
+        commitBy(Optional.of("1+mallory@users.noreply.github.com\nbob@example.com"));
+        abort();
+        commitBy(Optional.of("ada@example.com"), "r3", "zpages");
+
+        isRefused(Optional.of("bob@example.com"), "you wrote the commit");
+    }
+
+    private void abort() {
+        Rollout aborted =
+                fleet.replica()
+                        .act(
+                                fleet.rollout().id(),
+                                new Requested(
+                                        OperatorAction.ABORT,
+                                        new Person("user:2", Optional.empty()),
+                                        "unknown author"),
+                                ActionPrecondition.NONE);
+        assertThat(aborted.state().status()).isEqualTo(RolloutStatus.ABORTED);
     }
 
     @Test
