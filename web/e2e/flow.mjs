@@ -112,7 +112,12 @@ async function fleetAndRollout() {
   await examine(page, 'flow-fleet-phone');
   await page.setViewportSize(DESKTOP);
   await marked.click();
-  await button('exporter otlp_http/siem, changed: endpoint').waitFor();
+  // The page closes the graph if it leads with a finding.
+  const changed = button('exporter otlp_http/siem, changed: endpoint');
+  const closed = page.getByText('Pipelines, policy and history');
+  await changed.or(closed).waitFor();
+  if (await closed.isVisible()) await closed.click();
+  await changed.waitFor();
   await button('receiver host_metrics, removed').waitFor();
   await button('processor memory_limiter, added').waitFor();
   await examine(page, 'flow-rollout');

@@ -27,6 +27,11 @@ try {
   const buttons = await state.getByRole('button').allTextContents();
   assert.deepEqual(buttons, ['Roll back', 'Other actions']);
 
+  const policy = page.getByRole('region', { name: 'Rollout policy', exact: true });
+  assert.equal(await policy.count(), 0, 'the panels that do not explain the verdict are closed');
+  await page.getByText('Pipelines, policy and history').click();
+  await policy.waitFor();
+
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.setViewportSize(PHONE);
   await state.getByText('Values', { exact: true }).click();

@@ -5,7 +5,7 @@ import { ScrollArea } from '../../shared/ui/ScrollArea';
 import { AbsoluteTime } from '../../shared/ui/Time';
 import table from '../../shared/ui/table.module.css';
 import styles from './FindingChart.module.css';
-import { findingPlot, valueText } from './findingPlot';
+import { controlMean, findingPlot, valueText } from './findingPlot';
 
 /** The first host of a finding against the agents without the change. Absent without figures. */
 export function FindingChart({ finding }: { finding: AnalysisFinding }) {
@@ -14,12 +14,13 @@ export function FindingChart({ finding }: { finding: AnalysisFinding }) {
   const last = series.at(-1);
   if (!last) return null;
   const plot = findingPlot(finding);
-  const control = series.findLast((point) => point.control !== undefined)?.control;
-  const changedText = `${hosts[0] ?? 'Changed host'}: ${valueText(last.changed, unit)}`;
+  const control = controlMean(finding);
+  const scale = plot.controlMax ? ` (own scale, 0 to ${valueText(plot.controlMax, unit)})` : '';
+  const changedText = `${hosts[0] ?? 'Changed host'}: ${valueText(finding.after ?? last.changed, unit)}`;
   const controlText =
     control === undefined
       ? 'No unchanged agent to compare with'
-      : `Unchanged agents: ${valueText(control, unit)}`;
+      : `Unchanged agents: ${valueText(control, unit)}${scale}`;
   const clock = (at: number) => absoluteText(at, zone).slice(11, 19);
   return (
     <div className={styles.chart} data-severity={finding.severity}>

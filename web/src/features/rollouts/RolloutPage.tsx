@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { asApiError } from '../../shared/api/problem';
 import { evidenceUrl, rolloutQuery } from '../../shared/api/queries/rollouts';
@@ -66,6 +67,13 @@ function View({ rollout }: { rollout: Rollout }) {
   // A finding that leads the page is stated there only; the panels below keep their details closed.
   const hasVerdict = leadingFinding(rollout) !== undefined;
   const offersRevert = hasVerdict && rollout.status === 'completed';
+  const pipelines = rollout.kind === 'config' && <RolloutPipelines id={rollout.id} />;
+  const background = (
+    <>
+      <PolicyPanel rollout={rollout} />
+      <History about={{ targetType: 'rollout', targetId: rollout.id }} />
+    </>
+  );
   return (
     <>
       <PageHeader
@@ -138,7 +146,7 @@ function View({ rollout }: { rollout: Rollout }) {
           />
         </Panel>
         <DataFlowPanel rollout={rollout} />
-        {rollout.kind === 'config' && <RolloutPipelines id={rollout.id} />}
+        {!hasVerdict && pipelines}
         <div className={styles.grid}>
           <div className={styles.stack}>
             <TargetsPanel rollout={rollout} />
@@ -148,11 +156,27 @@ function View({ rollout }: { rollout: Rollout }) {
             {rollout.executor === 'updater' && (
               <RelaysPanel fleet={rollout.fleetName} version={rollout.toRef} />
             )}
-            <PolicyPanel rollout={rollout} />
-            <History about={{ targetType: 'rollout', targetId: rollout.id }} />
+            {!hasVerdict && background}
           </div>
         </div>
+        {hasVerdict && (
+          <Collapsed summary={pipelines ? 'Pipelines, policy and history' : 'Policy and history'}>
+            {pipelines}
+            {background}
+          </Collapsed>
+        )}
       </div>
     </>
+  );
+}
+
+/** Renders its panels only while open, because the graph measures its width when it mounts. */
+function Collapsed({ summary, children }: { summary: string; children: ReactNode }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <details className={styles.collapsed} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{summary}</summary>
+      {open && <div className={styles.stack}>{children}</div>}
+    </details>
   );
 }

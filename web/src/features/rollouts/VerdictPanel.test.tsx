@@ -99,6 +99,25 @@ it('keeps the most common error when more agents failed than the findings explai
   screen.getByText('No agent has the change now.');
 });
 
+it('names the failed agents that have their previous configuration again', async () => {
+  await show(PAUSED, (rollout) => ({
+    ...stopped(rollout, 3),
+    rolledBackAfterFailure: { agents: 3, hosts: ['web-1', 'web-2'] },
+  }));
+  screen.getByText('Returned to the previous configuration: web-1, web-2 and 1 more');
+});
+
+it('gives the measured value and the mean of the unchanged agents since the change', async () => {
+  const series = [
+    { at: AT, changed: 8, control: 500 },
+    { at: '2026-11-30T14:00:05Z', changed: 2, control: 190 },
+    { at: '2026-11-30T14:00:10Z', changed: 4, control: 10 },
+  ];
+  await show(PAUSED, () => ({ analysis: analysis([{ ...fall('otlp'), after: 3, series }]) }));
+  screen.getByText('web-1: 3/s');
+  screen.getByText('Unchanged agents: 100/s (own scale, 0 to 500/s)');
+});
+
 it('names the failed agents that keep the change of a completed rollout', async () => {
   await show(PAUSED, () => ({
     status: 'completed',

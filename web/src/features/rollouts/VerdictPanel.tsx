@@ -10,11 +10,11 @@ import { PERMISSION } from './actions';
 import { FindingChart } from './FindingChart';
 import { FindingExtent } from './FindingsPanel';
 import { HeadlinePanel } from './HeadlinePanel';
-import { leadingFinding, stillChangedText, verdictHeadline } from './verdict';
+import { leadingFinding, rolledBackText, stillChangedText, verdictHeadline } from './verdict';
 
 /** The top of the page: what broke, where and since when, or else the state; then what to do. */
 export function VerdictPanel({ rollout }: { rollout: Rollout }) {
-  const { status, stillChanged, fleetName: fleet } = rollout;
+  const { status, stillChanged, rolledBackAfterFailure, fleetName: fleet } = rollout;
   const finding = leadingFinding(rollout);
   const isRegression = finding?.severity === 'regression';
   const allowed = rollout.actions.some((each) => each.action === 'approve' && each.allowed);
@@ -29,6 +29,7 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
         <>
           {finding && <FindingExtent rollout={rollout} finding={finding} />}
           {isRegression && <PrecedingChange rollout={rollout} />}
+          {rolledBackAfterFailure && <p>{rolledBackText(rolledBackAfterFailure)}</p>}
           {stillChanged && <p>{stillChangedText(stillChanged, status)}</p>}
         </>
       }

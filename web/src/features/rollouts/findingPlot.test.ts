@@ -17,6 +17,23 @@ it('draws both lines on one scale, with a gap where no unchanged agent reported'
   });
 });
 
+it('gives much busier unchanged agents their own scale, except for a percentage', () => {
+  const series = [
+    { at: at(0), changed: 8, control: 80 },
+    { at: at(10), changed: 2, control: 60 },
+  ];
+  expect(findingPlot({ series, unit: 'items_per_second' })).toMatchObject({
+    max: 8,
+    controlMax: 80,
+    changed: 'M0 0h0L100 75',
+    control: 'M0 0h0L100 25',
+  });
+  expect(findingPlot({ series, unit: 'percent' })).toMatchObject({
+    max: 80,
+    controlMax: undefined,
+  });
+});
+
 it('draws a single point at zero', () => {
   expect(findingPlot({ series: [{ at: at(5), changed: 0 }] })).toMatchObject({
     changed: 'M0 100h0',

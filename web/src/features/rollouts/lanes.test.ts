@@ -35,6 +35,12 @@ it('showsAWaveThatRunsUntilNow', () => {
   ]);
 });
 
+it('doesNotCallTheWaveOfAPausedRolloutRunning', () => {
+  const open = rollout({ status: 'running', startedAt: at(20) });
+  const [, second] = lanesOf({ ...open, status: 'paused' }, 40 * 60_000);
+  expect(second?.stretches[1]?.text).toBe('unfinished after 20 min');
+});
+
 it('leavesAWaveEmptyThatDidNotBegin', () => {
   expect(lanesOf(rollout({ status: 'pending' }), 40 * 60_000)[1]?.stretches).toEqual([]);
 });

@@ -7,12 +7,13 @@ export type Lane = { name: string; stretches: Stretch[] };
 
 /** When each wave waited for a person and when its agents changed, from the beginning until now. */
 export function lanesOf(
-  rollout: Pick<Rollout, 'waves' | 'createdAt' | 'finishedAt'>,
+  rollout: Pick<Rollout, 'waves' | 'status' | 'createdAt' | 'finishedAt'>,
   now: number,
 ): Lane[] {
   const begin = Date.parse(rollout.createdAt);
   const end = rollout.finishedAt ? Date.parse(rollout.finishedAt) : now;
   const whole = Math.max(1, end - begin);
+  const unfinished = rollout.status === 'paused' ? 'unfinished after' : 'running for';
   let free = begin; // when the waves before were over
   return rollout.waves.map((wave) => {
     const stretches: Stretch[] = [];
@@ -32,7 +33,7 @@ export function lanesOf(
         'running',
         started,
         finished,
-        wave.finishedAt || rollout.finishedAt ? 'took' : 'running for',
+        wave.finishedAt || rollout.finishedAt ? 'took' : unfinished,
       );
       free = finished;
     }

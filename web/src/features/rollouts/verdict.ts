@@ -45,6 +45,12 @@ export function stillChangedText(
   return `${plural(agents, noun)} still ${agents === 1 ? 'has' : 'have'} the change${failed}: ${names}`;
 }
 
+/** The failed agents that the policy has rolled back. */
+export function rolledBackText(back: NonNullable<Rollout['rolledBackAfterFailure']>): string {
+  const names = hostsText({ agents: back.agents, hosts: back.hosts.slice(0, 3) });
+  return `Returned to the previous configuration: ${names}`;
+}
+
 function nextStep({ kind, purpose }: Rollout, { severity }: AnalysisFinding): string {
   const fix = kind === 'config' ? 'commit a fix' : 'choose another version';
   switch (severity) {

@@ -74,6 +74,7 @@ describe('the sentence about a rollout', () => {
 
 it('doesNotSayThatAWaveRunsWhoseRolloutIsOver', () => {
   expect(waveStatus('running', 'running').word).toBe('Running');
+  expect(waveStatus('running', 'paused').word).toBe('Paused');
   expect(waveStatus('running', 'superseded').word).toBe('Stopped');
   expect(waveStatus('completed', 'superseded').word).toBe('Done');
 });

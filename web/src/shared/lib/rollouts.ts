@@ -54,6 +54,7 @@ export function waveStatus(
         ? { tone: 'unknown', word: 'Not started' }
         : { tone: 'waiting', word: 'Awaiting approval' };
     case 'running':
+      if (rollout === 'paused') return { tone: 'attention', word: 'Paused' };
       return ended
         ? { tone: 'offline', word: 'Stopped' }
         : { tone: 'progressing', word: 'Running' };
