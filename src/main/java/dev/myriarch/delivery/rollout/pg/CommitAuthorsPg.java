@@ -1,12 +1,11 @@
 package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.AuthorAliases;
-import java.util.Set;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.lib.db.Jdbc;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Finds who wrote what a new rollout brings, in tables {@code gitops_commits} and rollouts. */
@@ -14,8 +13,8 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
     /**
      * Those of the newest revision, and of revisions that had to wait for the rollout before. When
      * that one was overtaken, its changes are still to come. A stopped rollout passes on only the
-     * authors who are known, or nobody could ever approve again. A revision without a commit,
-     * as that of a folder, has an unknown author beside the known ones. Revisions also wait for
+     * authors who are known, or nobody could ever approve again. A revision without a commit, as
+     * that of a folder, has an unknown author beside the known ones. Revisions also wait for
      * reverts, restarts and pins.
      */
     private static final String EMAILS =

@@ -22,13 +22,6 @@ import org.junit.jupiter.api.Test;
 final class SendersAnalysisPgTest {
     private static final String POLICY =
             "waves: [{name: canary, count: 1}, {name: all, percent: 100, requireApproval: true}]";
-    private static final String SENDER_CONFIG =
-            """
-            config:
-              receivers: {otlp: {protocols: {http: {}}}}
-              exporters: {otlp_http/gateway: {endpoint: "http://host-%d:4318"}}
-              service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
-            """;
     private static final String SENDER_FLEET =
             "selector: {matchAttributes: {role: web}}\npriority: 1\nblueprint: web\n" + ON;
     private static final int SENDER = 9;
@@ -41,10 +34,18 @@ final class SendersAnalysisPgTest {
     void pauseForTheSender() {
         fleet.rollOut("next", HEALTHY);
         canary = fleet.runs(1).equals("next") ? 1 : 2;
+        String config =
+                """
+                config:
+                  receivers: {otlp: {protocols: {http: {}}}}
+                  exporters: {otlp_http/gateway: {endpoint: "http://host-%d:4318"}}
+                  service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
+                """
+                        .formatted(canary);
         fleet.objects =
                 repository ->
                         repository
-                                .object("Blueprint", "web", SENDER_CONFIG.formatted(canary))
+                                .object("Blueprint", "web", config)
                                 .object("Fleet", "web", SENDER_FLEET);
         fleet.commit("next", ON);
         fleet.add(SENDER, Map.of("role", "web"));
