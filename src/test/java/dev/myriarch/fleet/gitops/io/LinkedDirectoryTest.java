@@ -66,7 +66,8 @@ final class LinkedDirectoryTest {
     @Test
     void failsWhenTheLinkIsReplacedDuringEveryAttempt() throws IOException {
         for (int i = 0; i < 4; i++) {
-            Path release = write("release-" + i + "/a.yaml", "a").getParent();
+            Path release = folder.resolve("release-" + i);
+            write("release-" + i + "/a.yaml", "a");
             duringFetch.add(() -> replaceLink("current", release));
         }
         duringFetch.remove().run();
@@ -119,7 +120,8 @@ final class LinkedDirectoryTest {
 
     @Test
     void followsNoDataLinkThatLeavesTheDirectory() throws IOException {
-        Path outside = write("outside/a.yaml", "secret").getParent();
+        Path outside = folder.resolve("outside");
+        write("outside/a.yaml", "secret");
         Files.createDirectories(folder.resolve("volume"));
         replaceLink("volume/a.yaml", Path.of("..data/a.yaml"));
         replaceLink("volume/..hop", outside);
