@@ -51,7 +51,7 @@ public final class RolloutDescription {
                 "Waves",
                 waves,
                 Column.of("NAME", "name"),
-                Column.of("STATUS", "status", Terms::wave),
+                Column.of("STATUS", "status", status -> Terms.wave(status, out.text("status"))),
                 new Column("DONE", RolloutDescription::progress),
                 Column.of("FAILED", "counts.failed"),
                 Column.of("SKIPPED", "counts.skipped"),

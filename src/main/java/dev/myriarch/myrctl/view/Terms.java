@@ -41,8 +41,16 @@ public final class Terms {
         return status.equals("waiting_approval") ? "awaiting approval" : words(status);
     }
 
-    static String wave(String status) {
+    /** A wave keeps the status {@code running} when its rollout stops. */
+    static String wave(String status, String rolloutStatus) {
         return switch (status) {
+            case "running" ->
+                    switch (rolloutStatus) {
+                        case "paused" -> "paused";
+                        case "failed", "aborted", "rolling_back", "rolled_back", "superseded" ->
+                                "stopped";
+                        default -> "running";
+                    };
             case "pending" -> "not started";
             case "completed" -> "done";
             case "failed" -> "too many failures";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RolloutVerdictTest {
@@ -24,7 +25,7 @@ class RolloutVerdictTest {
         return Json.read(
                 """
                 {"id": "01990000-0000-7000-8000-0000aabbccdd", "fleetName": "web", "status": "%s",
-                 "waves": [{"name": "canary"}],
+                 "waves": [{"name": "canary", "status": "running"}],
                  "actions": [{"action": "rollback", "allowed": %2$s}, {"action": "retry-failed", "allowed": %2$s},
                              {"action": "accept-finding", "allowed": %2$s}],
                  "analysis": {"result": "failed", "findings": [%3$s], "unproven": ["otlp/b: no traffic"]}, %4$s}
@@ -130,6 +131,17 @@ class RolloutVerdictTest {
 
         assertThat(text("paused", LOSS.formatted("fail"), hosts))
                 .contains("Returned to the previous configuration: web-1 and 1 more\n");
+    }
+
+    @Test
+    void aWaveIsRunningOnlyWhileItsRolloutIs() {
+        Map.of("running", "running", "paused", "paused", "aborted", "stopped")
+                .forEach((status, shown) ->
+                        assertThat(
+                                        RolloutDescription.of(
+                                                rollout(status, "", "\"kind\": \"config\""),
+                                                List.of()))
+                                .containsPattern("canary +" + shown));
     }
 
     @Test
