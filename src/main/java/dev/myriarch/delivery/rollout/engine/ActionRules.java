@@ -137,13 +137,7 @@ public final class ActionRules {
         }
         return Optional.of(DataFlowNotes.pausing(view.rollout()))
                 .filter(open -> !open.isEmpty())
-                .map(open ->
-                        FindingTexts.inWave(view.rollout(), open)
-                                + (open.stream()
-                                                .allMatch(each ->
-                                                        each.subject().code().isVolumeDrop())
-                                        ? "; accept the volume drop to continue"
-                                        : "; accept each finding to continue"));
+                .map(open -> FindingTexts.pause(view.rollout(), open));
     }
 
     /**

@@ -180,7 +180,7 @@ final class DataFlowCheckPgTest {
                     .startsWith(
                             "in wave 1 (\"canary\"), otlp: logs fell by 90 %, from 100 to 10 a second");
             assertThatThrownBy(() -> fleet.act(OperatorAction.RESUME))
-                    .hasMessageContaining("accept the volume drop");
+                    .hasMessageContaining("accept the finding if it is intended");
             fleet.step(STEP);
             fleet.database.connect(9, Map.of());
             assertThat(fleet.database.assignment(9).desired())
