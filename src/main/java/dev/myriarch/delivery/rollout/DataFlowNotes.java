@@ -29,6 +29,7 @@ public final class DataFlowNotes {
 
     /**
      * Annotation: when the rollout had completed before each retry that reopened it, oldest first.
+     * An abort counts if the retry came over an hour later.
      */
     public static final String COMPLETIONS = "earlierCompletions";
 

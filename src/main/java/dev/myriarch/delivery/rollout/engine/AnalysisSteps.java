@@ -127,10 +127,21 @@ final class AnalysisSteps {
         }
     }
 
-    /** The targets with which a rollout has completed can no longer fail or pause it. */
+    /**
+     * The targets with which a rollout has completed can no longer fail or pause it. Nor can those
+     * that had succeeded before an abort, once their baselines are too old to blame the change.
+     */
     static void noteReopening(RolloutDraft draft) {
         Rollout rollout = draft.context().rollout();
-        if (draft.status() == RolloutStatus.COMPLETED && draft.context().checksDataFlow()) {
+        boolean isLongAborted =
+                draft.status() == RolloutStatus.ABORTED
+                        && rollout.state()
+                                .finishedAt()
+                                .filter(at ->
+                                        at.plus(Analysis.WATCH).isBefore(draft.context().now()))
+                                .isPresent();
+        if ((draft.status() == RolloutStatus.COMPLETED || isLongAborted)
+                && draft.context().checksDataFlow()) {
             draft.annotate(
                     DataFlowNotes.COMPLETIONS,
                     Value.ofTexts(

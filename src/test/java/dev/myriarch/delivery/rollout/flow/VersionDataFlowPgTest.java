@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.executor.VersionLab;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
@@ -21,17 +22,7 @@ final class VersionDataFlowPgTest {
     @Test
     void aVersionThatExportsLessPausesTheRollout() {
         try (VersionLab lab = new VersionLab()) {
-            lab.apply(
-                    "r1",
-                    "0.149.1",
-                    "{executor: manual}\n" + ReportingFleet.ON,
-                    "{healthWait: 30s}",
-                    "",
-"""
-receivers: {otlp: {protocols: {http: {}}}}
-exporters: {otlp_http/gateway: {endpoint: "https://backend.test"}}
-service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
-""");
+            apply(lab, "{healthWait: 30s}");
             lab.report(1, "0.149.0");
             FakeCollector old = new FakeCollector(lab.clock().instant());
             for (int report = 0; report < 3; report++) {
@@ -56,6 +47,67 @@ service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}
             assertThat(lab.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
             assertThat(lab.rollout().state().reason()).contains("logs fell by 95 %");
         }
+    }
+
+    @Test
+    void aWeekAfterAnAbortTheTroubleOfAnUpdatedAgentIsNotBlamedOnTheVersion() {
+        assertThat(statusWithALossAfterAnAbortOf(Duration.ofDays(7)))
+                .isEqualTo(RolloutStatus.WAITING_APPROVAL);
+    }
+
+    @Test
+    void minutesAfterAnAbortAnUpdatedAgentIsStillJudged() {
+        assertThat(statusWithALossAfterAnAbortOf(Duration.ofMinutes(2)))
+                .isEqualTo(RolloutStatus.PAUSED);
+    }
+
+    private static RolloutStatus statusWithALossAfterAnAbortOf(Duration length) {
+        try (VersionLab lab = new VersionLab()) {
+            apply(
+                    lab,
+                    "{healthWait: 30s, waves: [{name: canary, selector: {matchAttributes: {host.name: host-1}}}, {name: all, percent: 100, requireApproval: true}]}");
+            lab.report(1, "0.149.0");
+            lab.report(2, "0.149.0");
+            FakeCollector old = new FakeCollector(lab.clock().instant());
+            for (int report = 0; report < 3; report++) {
+                report(lab, old, Rates.HEALTHY);
+            }
+            lab.run();
+            analyze(lab);
+            lab.awaitStates("host-1 in_progress", "host-2 pending");
+            FakeCollector updated = new FakeCollector(lab.clock().instant());
+            lab.report(1, "0.149.1");
+            runFiveIntervals(lab, updated, Rates.HEALTHY);
+            lab.awaitStates("host-1 succeeded", "host-2 pending");
+
+            lab.act(OperatorAction.ABORT);
+            lab.clock().advance(length);
+            lab.act(OperatorAction.RETRY_FAILED);
+            runFiveIntervals(lab, updated, Rates.UNAUTHORIZED);
+            return lab.rollout().state().status();
+        }
+    }
+
+    private static void runFiveIntervals(VersionLab lab, FakeCollector collector, Rates rates) {
+        for (int interval = 0; interval < 5; interval++) {
+            report(lab, collector, rates);
+            lab.run();
+            analyze(lab);
+        }
+    }
+
+    private static void apply(VersionLab lab, String policy) {
+        lab.apply(
+                "r1",
+                "0.149.1",
+                "{executor: manual}\n" + ReportingFleet.ON,
+                policy,
+                "",
+"""
+receivers: {otlp: {protocols: {http: {}}}}
+exporters: {otlp_http/gateway: {endpoint: "https://backend.test"}}
+service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
+""");
     }
 
     private static void analyze(VersionLab lab) {
