@@ -39,6 +39,7 @@ import dev.myriarch.platform.gen.WaitingDto;
 import dev.myriarch.platform.system.api.QueryCheck;
 import dev.myriarch.testing.ApiServer;
 import dev.myriarch.testing.TestRedactor;
+import dev.myriarch.testing.TestRepository;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.net.http.HttpResponse;
@@ -229,6 +230,37 @@ final class RolloutServerTest {
         Value rollout = get(path());
         assertThat(text(rollout, "status")).isEqualTo("running");
         assertThat(at(rollout, "stillChanged.hosts")).hasValue(Value.ofTexts(List.of("host-1")));
+    }
+
+    @Test
+    void aFailedHostIsNamedAsRolledBackOnceItReportsItsPreviousConfiguration() throws Exception {
+        fleet.clock().advance(Duration.ofHours(14).plusMinutes(1));
+        fleet.activate(
+                "r2",
+                TestRepository.empty()
+                        .object("RolloutPolicy", "default", POLICY + "rollbackFailedAgents: true")
+                        .object(
+                                "Blueprint",
+                                "b",
+                                "config:\n"
+                                        + (TestRepository.MINIMAL_CONFIG
+                                                        + "extensions: {pprof: {}}")
+                                                .indent(2))
+                        .object("Fleet", "f", "selector: {}\nblueprint: b"));
+        fleet.run();
+        fleet.refused(1, "no such exporter");
+        fleet.run();
+        assertThat(at(get(path()), "rolledBackAfterFailure")).isEmpty();
+
+        fleet.applied(1);
+        fleet.run();
+
+        Value rollout = get(path());
+        assertThat(text(rollout, "status")).isEqualTo("paused");
+        assertThat(at(rollout, "rolledBackAfterFailure"))
+                .hasValue(Json.read("{\"agents\": 1, \"hosts\": [\"host-1\"]}"));
+        assertThat(at(rollout, "stillChanged.agents")).hasValue(Value.of(0));
+        assertThat(at(rollout, "counts.failed")).hasValue(Value.of(1));
     }
 
     @Test
