@@ -114,7 +114,7 @@ async function fleetAndRollout() {
   await marked.click();
   // The page closes the graph if it leads with a finding.
   const changed = button('exporter otlp_http/siem, changed: endpoint');
-  const closed = page.getByText('Pipelines, policy and history');
+  const closed = page.getByText('Agents, timeline and other details');
   await changed.or(closed).waitFor();
   if (await closed.isVisible()) await closed.click();
   await changed.waitFor();

@@ -20,7 +20,7 @@ try {
   await state.getByText(/^First seen .* on edge-berlin-0[12] in wave 1/).waitFor();
   await state.getByText(/^1 agent still has the change: edge-berlin-0[12]$/).waitFor();
   await state.getByRole('img', { name: /^Canary against control.*Unchanged agents: 0/ }).waitFor();
-  await page.getByRole('region', { name: 'Agents', exact: true }).getByRole('table').waitFor();
+  await page.getByText('1 added, 1 removed').waitFor();
   await examine(page, 'verdict');
   const stated = page.getByText(/otlp_http\/gateway.*401/).filter({ visible: true });
   assert.equal(await stated.count(), 1, 'the page states the failure once');
@@ -29,7 +29,10 @@ try {
 
   const policy = page.getByRole('region', { name: 'Rollout policy', exact: true });
   assert.equal(await policy.count(), 0, 'the panels that do not explain the verdict are closed');
-  await page.getByText('Pipelines, policy and history').click();
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  assert.ok(height < 1200, `the page is ${height} px high`);
+  await page.getByRole('region', { name: 'Waves', exact: true }).getByRole('link').first().click();
+  await page.getByRole('region', { name: 'Agents', exact: true }).getByRole('table').waitFor();
   await policy.waitFor();
 
   await page.emulateMedia({ colorScheme: 'dark' });

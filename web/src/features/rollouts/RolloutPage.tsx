@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
-import { Link, useParams, useSearchParams } from 'react-router';
+import { type ReactNode, useEffect, useState } from 'react';
+import { Link, useLocation, useParams, useSearchParams } from 'react-router';
 import { asApiError } from '../../shared/api/problem';
 import { evidenceUrl, rolloutQuery } from '../../shared/api/queries/rollouts';
 import type { Rollout } from '../../shared/api/types';
@@ -64,16 +64,9 @@ function View({ rollout }: { rollout: Rollout }) {
   const [search] = useSearchParams();
   const wave = search.get('wave');
   const { counts, causedBy } = rollout;
-  // A finding that leads the page is stated there only; the panels below keep their details closed.
+  // A finding that leads the page is stated there only; the panels that repeat it start closed.
   const hasVerdict = leadingFinding(rollout) !== undefined;
   const offersRevert = hasVerdict && rollout.status === 'completed';
-  const pipelines = rollout.kind === 'config' && <RolloutPipelines id={rollout.id} />;
-  const background = (
-    <>
-      <PolicyPanel rollout={rollout} />
-      <History about={{ targetType: 'rollout', targetId: rollout.id }} />
-    </>
-  );
   return (
     <>
       <PageHeader
@@ -145,36 +138,65 @@ function View({ rollout }: { rollout: Rollout }) {
             awaitsApproval={rollout.status === 'waiting_approval'}
           />
         </Panel>
-        <DataFlowPanel rollout={rollout} />
-        {!hasVerdict && pipelines}
-        <div className={styles.grid}>
-          <div className={styles.stack}>
-            <TargetsPanel rollout={rollout} />
-          </div>
-          <div className={styles.stack}>
-            <TimelinePanel rollout={rollout} collapsed={hasVerdict} />
-            {rollout.executor === 'updater' && (
-              <RelaysPanel fleet={rollout.fleetName} version={rollout.toRef} />
-            )}
-            {!hasVerdict && background}
-          </div>
-        </div>
-        {hasVerdict && (
-          <Collapsed summary={pipelines ? 'Pipelines, policy and history' : 'Policy and history'}>
-            {pipelines}
-            {background}
+        {hasVerdict ? (
+          <Collapsed summary="Agents, timeline and other details">
+            <Details rollout={rollout} />
           </Collapsed>
+        ) : (
+          <Details rollout={rollout} />
         )}
       </div>
     </>
   );
 }
 
-/** Renders its panels only while open, because the graph measures its width when it mounts. */
-function Collapsed({ summary, children }: { summary: string; children: ReactNode }) {
-  const [open, setOpen] = useState(false);
+function Details({ rollout }: { rollout: Rollout }) {
+  const hasVerdict = leadingFinding(rollout) !== undefined;
+  const flow = (
+    <>
+      <DataFlowPanel rollout={rollout} />
+      {rollout.kind === 'config' && <RolloutPipelines id={rollout.id} />}
+    </>
+  );
   return (
-    <details className={styles.collapsed} onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <>
+      {!hasVerdict && flow}
+      <div className={styles.grid}>
+        <div className={styles.stack}>
+          <TargetsPanel rollout={rollout} />
+        </div>
+        <div className={styles.stack}>
+          <TimelinePanel rollout={rollout} collapsed={hasVerdict} />
+          {rollout.executor === 'updater' && (
+            <RelaysPanel fleet={rollout.fleetName} version={rollout.toRef} />
+          )}
+          <PolicyPanel rollout={rollout} />
+          <History about={{ targetType: 'rollout', targetId: rollout.id }} />
+        </div>
+      </div>
+      {hasVerdict && flow}
+    </>
+  );
+}
+
+/**
+ * Renders its panels only while open, because the graph measures its width when it mounts. An
+ * address that selects agents, such as a wave's link, opens it.
+ */
+function Collapsed({ summary, children }: { summary: string; children: ReactNode }) {
+  const { search } = useLocation();
+  const [open, setOpen] = useState(false);
+  useEffect(() => {
+    if (search !== '') setOpen(true);
+  }, [search]);
+  return (
+    <details
+      className={styles.collapsed}
+      open={open}
+      onToggle={(event) =>
+        event.target === event.currentTarget && setOpen(event.currentTarget.open)
+      }
+    >
       <summary>{summary}</summary>
       {open && <div className={styles.stack}>{children}</div>}
     </details>
