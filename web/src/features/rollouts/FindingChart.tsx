@@ -7,20 +7,27 @@ import table from '../../shared/ui/table.module.css';
 import styles from './FindingChart.module.css';
 import { controlMean, findingPlot, valueText } from './findingPlot';
 
+function lineNames({ code, hosts }: AnalysisFinding) {
+  return code === 'senders_failing'
+    ? { changed: hosts[0] ?? 'Sender', control: 'Other senders', peer: 'other sender' }
+    : { changed: hosts[0] ?? 'Changed host', control: 'Unchanged agents', peer: 'unchanged agent' };
+}
+
 /** The first host of a finding against the agents without the change. Absent without figures. */
 export function FindingChart({ finding }: { finding: AnalysisFinding }) {
   const { zone } = usePreferences();
-  const { series, unit, hosts } = finding;
+  const { series, unit } = finding;
+  const names = lineNames(finding);
   const last = series.at(-1);
   if (!last) return null;
   const plot = findingPlot(finding);
   const control = controlMean(finding);
   const scale = plot.controlMax ? ` (own scale, 0 to ${valueText(plot.controlMax, unit)})` : '';
-  const changedText = `${hosts[0] ?? 'Changed host'}: ${valueText(finding.after ?? last.changed, unit)}`;
+  const changedText = `${names.changed}: ${valueText(finding.after ?? last.changed, unit)}`;
   const controlText =
     control === undefined
-      ? 'No unchanged agent to compare with'
-      : `Unchanged agents: ${valueText(control, unit)}${scale}`;
+      ? `No ${names.peer} to compare with`
+      : `${names.control}: ${valueText(control, unit)}${scale}`;
   const clock = (at: number) => absoluteText(at, zone).slice(11, 19);
   return (
     <div className={styles.chart} data-severity={finding.severity}>
@@ -56,7 +63,9 @@ export function FindingChart({ finding }: { finding: AnalysisFinding }) {
   );
 }
 
-function Values({ finding: { id, series, unit, hosts } }: { finding: AnalysisFinding }) {
+function Values({ finding }: { finding: AnalysisFinding }) {
+  const { id, series, unit } = finding;
+  const names = lineNames(finding);
   return (
     <details>
       <summary>Values</summary>
@@ -65,8 +74,8 @@ function Values({ finding: { id, series, unit, hosts } }: { finding: AnalysisFin
           <thead>
             <tr>
               <th scope="col">Time</th>
-              <th scope="col">{hosts[0] ?? 'Changed host'}</th>
-              <th scope="col">Unchanged agents</th>
+              <th scope="col">{names.changed}</th>
+              <th scope="col">{names.control}</th>
             </tr>
           </thead>
           <tbody>

@@ -118,6 +118,14 @@ it('gives the measured value and the mean of the unchanged agents since the chan
   screen.getByText('Unchanged agents: 100/s (own scale, 0 to 500/s)');
 });
 
+it('compares a failing sender with the other senders', async () => {
+  await show(PAUSED, (rollout) => ({
+    ...stopped(rollout, 1),
+    analysis: analysis([{ ...LOSS, code: 'senders_failing', hosts: [] }]),
+  }));
+  screen.getByRole('img', { name: 'Canary against control. Sender: 100%. Other senders: 0%' });
+});
+
 it('names the failed agents that keep the change of a completed rollout', async () => {
   await show(PAUSED, () => ({
     status: 'completed',

@@ -62,7 +62,11 @@ final class FindingDescription {
                                 Instant.parse(ResponseFields.text(point, "at")).isAfter(from))
                         .mapToDouble(point -> ResponseFields.decimal(point, "control"))
                         .average();
-        return mean.isEmpty() ? "" : value(finding, mean.getAsDouble()) + " on unchanged hosts";
+        String group =
+                ResponseFields.text(finding, "code").equals("senders_failing")
+                        ? " on other senders"
+                        : " on unchanged hosts";
+        return mean.isEmpty() ? "" : value(finding, mean.getAsDouble()) + group;
     }
 
     private static String value(Value finding, double value) {

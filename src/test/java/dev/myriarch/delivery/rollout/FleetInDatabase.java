@@ -72,6 +72,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A fleet with one policy on a real database; its agents report what the test says. */
 public final class FleetInDatabase implements AutoCloseable {
@@ -184,14 +185,17 @@ public final class FleetInDatabase implements AutoCloseable {
 
     /** The analysis of a replica that has just become the leader; no fleet declares senders. */
     public static AnalysisRounds analysis(Database database, InstantSource clock) {
-        return analysis(database, clock, Instant.EPOCH);
+        return analysis(database, clock, Instant.EPOCH, Optional::empty);
     }
 
     /**
      * @param discardedAt when a replica last discarded reports
      */
     public static AnalysisRounds analysis(
-            Database database, InstantSource clock, Instant discardedAt) {
+            Database database,
+            InstantSource clock,
+            Instant discardedAt,
+            Supplier<Optional<Snapshot>> snapshot) {
         return new AnalysisRounds(
                 new RolloutStorePg(database),
                 rollout ->
@@ -199,7 +203,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                 database,
                                 rollout,
                                 new RenderedConfigStorePg(database)::find,
-                                new SenderFailuresPg(database, Optional::empty)),
+                                new SenderFailuresPg(database, snapshot)),
                 () -> discardedAt,
                 clock);
     }

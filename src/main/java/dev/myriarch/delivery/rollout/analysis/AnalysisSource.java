@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the {@link Analyzer} reads about one rollout. Agents without data are absent from the maps.
@@ -38,4 +39,12 @@ public interface AnalysisSource {
 
     /** Agents of other fleets that send to the changed ones and began to drop data. */
     List<SenderFailure> senders(List<AgentId> changed, Instant since);
+
+    /**
+     * For the agents of a sender's fleet, the changed agents that their exporter of the same name
+     * addresses. Without routes, failing senders only pause a rollout.
+     */
+    default Map<AgentId, Set<AgentId>> routes(SenderFailure sender, List<AgentId> changed) {
+        return Map.of();
+    }
 }

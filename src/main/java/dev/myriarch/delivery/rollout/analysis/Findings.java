@@ -84,16 +84,21 @@ final class Findings {
         return measurement(
                 seen,
                 chart,
-                own.subList(Math.max(0, own.size() - MAX_POINTS), own.size()).stream()
-                        .map(point ->
-                                new Measurement.Point(
-                                        Instant.ofEpochMilli(point.to()),
-                                        rounded(point.value()),
-                                        control.mean(
-                                                        chart.metric(),
-                                                        controlPeriod(chart, point, round))
-                                                .map(Findings::rounded)))
-                        .toList());
+                chart(
+                        own,
+                        point -> control.mean(chart.metric(), controlPeriod(chart, point, round))));
+    }
+
+    /** The latest points, each with the control group's value. */
+    static List<Measurement.Point> chart(
+            List<Series.Point> own, Function<Series.Point, Optional<Double>> control) {
+        return own.subList(Math.max(0, own.size() - MAX_POINTS), own.size()).stream()
+                .map(point ->
+                        new Measurement.Point(
+                                Instant.ofEpochMilli(point.to()),
+                                rounded(point.value()),
+                                control.apply(point).map(Findings::rounded)))
+                .toList();
     }
 
     /**
@@ -109,15 +114,15 @@ final class Findings {
         return Math.rint(value * 1000) / 1000;
     }
 
-    /** One finding for each fleet and exporter. */
-    static List<CheckFinding> ofSenders(List<SenderFailure> failures, Severity severity, int wave) {
+    /** The senders of each fleet and exporter, which make one finding. */
+    static List<List<SenderFailure>> byExporter(List<SenderFailure> failures) {
         return failures.stream()
                 .collect(
                         Collectors.groupingBy(
                                 Findings::subject, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(senders -> ofOneExporter(senders, severity, wave))
+                .limit(MAX_FINDINGS)
                 .toList();
     }
 
@@ -139,8 +144,11 @@ final class Findings {
                                 ID_BYTES));
     }
 
-    private static CheckFinding ofOneExporter(
-            List<SenderFailure> senders, Severity severity, int wave) {
+    static CheckFinding ofSenders(
+            List<SenderFailure> senders,
+            Severity severity,
+            int wave,
+            Optional<Measurement> measurement) {
         SenderFailure first = Collections.min(senders, Comparator.comparing(SenderFailure::since));
         String dropping =
                 "which sends to this one, began to drop " + first.exporter().signal().text();
@@ -161,7 +169,7 @@ final class Findings {
                         senders.size(),
                         List.of(),
                         senders.stream().map(SenderFailure::agent).toList()),
-                Optional.empty(),
+                measurement,
                 Optional.empty(),
                 Optional.of(
                         new CheckFinding.OtherFleet(

@@ -17,7 +17,6 @@ import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -91,9 +90,14 @@ final class Round {
                         .filter(recovery::follows)
                         .filter(each -> !settled.agents().contains(each.agent()))
                         .toList();
+        SenderAnalysis senders =
+                SenderAnalysis.load(
+                        input, source, targets.stream().filter(recovery::follows).toList());
         if (!due.isEmpty()) {
             ControlGroup control = ControlGroups.load(input, source, changes, targets, changed);
-            due.stream().gather(Gatherers.windowFixed(PAGE)).forEach(page -> judge(page, control));
+            due.stream()
+                    .gather(Gatherers.windowFixed(PAGE))
+                    .forEach(page -> judge(page, control, senders));
         }
         int unsettled =
                 (int) due.stream().filter(each -> !settled.agents().contains(each.agent())).count();
@@ -102,9 +106,12 @@ final class Round {
 
         List<CheckFinding> found = new ArrayList<>(failures);
         found.addAll(tally.raised(recovery.openFamilies()));
-        found.addAll(senders());
+        found.addAll(senders.findings());
         List<CheckFinding> findings =
-                Findings.next(input.previous().findings(), found, recovery::hasEnded);
+                Findings.next(
+                        input.previous().findings(),
+                        found,
+                        each -> senders.replaces(each) || recovery.hasEnded(each));
         if (input.isWatch()) {
             List<CheckFinding> replaced =
                     input.previous().regressions().stream()
@@ -132,7 +139,7 @@ final class Round {
         // A suspicion about an earlier wave holds the next one, as a finding does.
         boolean isHeld =
                 all.stream().anyMatch(CheckFinding::pauses)
-                        || !failures.isEmpty()
+                        || found.stream().anyMatch(each -> each.severity() == Severity.FAIL)
                         || (progress.suspectedSince().isPresent() && progress.pending() > 0);
         StartPermit release = isHeld ? input.previous().release() : provers.release(targets);
         return new RoundResult(
@@ -149,7 +156,7 @@ final class Round {
                 results);
     }
 
-    private void judge(List<AnalyzedTarget> page, ControlGroup control) {
+    private void judge(List<AnalyzedTarget> page, ControlGroup control, SenderAnalysis senders) {
         List<AgentId> agents = page.stream().map(AnalyzedTarget::agent).toList();
         Map<AgentId, FlowBaseline> baselines = source.baselines(agents);
         Map<AgentId, AgentFlow> flows = source.flows(agents);
@@ -164,7 +171,11 @@ final class Round {
                             Optional.ofNullable(baselines.get(target.agent())),
                             Optional.ofNullable(flows.get(target.agent())),
                             logs.getOrDefault(target.agent(), List.of()));
-            add(seen, change.key(), judge.judge(seen, isProven(change)), control);
+            add(
+                    seen,
+                    change.key(),
+                    senders.judge(seen, judge.judge(seen, isProven(change))),
+                    control);
         }
     }
 
@@ -285,24 +296,6 @@ final class Round {
                     tally.addSummary(
                             each.wave(), results.getOrDefault(each.agent(), FlowSummary.EMPTY)));
         }
-    }
-
-    private List<CheckFinding> senders() {
-        return targets.stream()
-                .filter(each -> each.state().startedAt().isPresent() || each.runsChange())
-                .filter(recovery::follows)
-                .min(Comparator.comparing(AnalyzedTarget::startedAt))
-                .map(first ->
-                        Findings.ofSenders(
-                                source.senders(
-                                        changed.stream()
-                                                .filter(recovery::follows)
-                                                .map(AnalyzedTarget::agent)
-                                                .toList(),
-                                        first.startedAt()),
-                                input.isWatch() ? Severity.REGRESSION : Severity.PAUSE,
-                                first.wave()))
-                .orElse(List.of());
     }
 
     private List<CheckFinding> withUnproven(

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -217,6 +218,11 @@ public record AnalysisSourcePg(
         return isReverting
                 ? List.of()
                 : senderFailures.find(rollout.change().fleet(), changed, since);
+    }
+
+    @Override
+    public Map<AgentId, Set<AgentId>> routes(SenderFailure sender, List<AgentId> changed) {
+        return senderFailures.routes(sender, changed);
     }
 
     private static AgentId agent(Row row) {

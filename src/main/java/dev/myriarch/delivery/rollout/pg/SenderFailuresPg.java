@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ public final class SenderFailuresPg implements SenderFailures {
     /** Of {@code agents a}, for {@link #host}. */
     private static final String HOST_COLUMNS =
             """
-            a.host_name, coalesce(a.remote_address, '') AS address,
+            a.id, a.host_name, coalesce(a.remote_address, '') AS address,
             jsonb_build_array(a.identifying -> 'host.ip', a.non_identifying -> 'host.ip',
               a.non_identifying -> 'k8s.pod.ip', a.non_identifying -> 'k8s.pod.name')::text AS aliases,
             coalesce(a.effective_config_hash, '') AS effective, coalesce(a.desired_config_hash, '') AS desired\
@@ -45,7 +46,7 @@ public final class SenderFailuresPg implements SenderFailures {
 
     private static final String DROPPING =
             """
-            SELECT a.id, a.fleet_name, d.since, d.component_id, d.signal, %s
+            SELECT a.fleet_name, d.since, d.component_id, d.signal, %s
             FROM agent_dropping d JOIN agents a ON a.id = d.agent_id
             WHERE d.component_kind = 'exporter' AND d.since >= ? AND a.online AND a.fleet_name <> ?
               AND NOT EXISTS (
@@ -53,6 +54,10 @@ public final class SenderFailuresPg implements SenderFailures {
                   AND (t.finished_at >= ? OR t.status IN ('in_progress', 'verifying')))
             ORDER BY a.fleet_name = ANY (?) DESC, d.since, a.id LIMIT ?
             """
+                    .formatted(HOST_COLUMNS);
+
+    private static final String FLEET =
+            "SELECT %s FROM agents a WHERE a.fleet_name = ? AND a.online ORDER BY a.id <> ?, a.id LIMIT ?"
                     .formatted(HOST_COLUMNS);
 
     private static final String GATEWAYS =
@@ -66,10 +71,10 @@ public final class SenderFailuresPg implements SenderFailures {
             """
                     .formatted(HOST_COLUMNS);
 
-    private record Host(String name, HostNames names, String effective, String desired) {}
+    private record Host(
+            AgentId agent, String name, HostNames names, String effective, String desired) {}
 
-    private record Candidate(
-            String fleet, AgentId agent, Host host, ComponentSignal exporter, Instant since) {}
+    private record Candidate(String fleet, Host host, ComponentSignal exporter, Instant since) {}
 
     /** With the hashes of its rendered configurations around its latest change. */
     private record Changed(Host host, String before, String after) {
@@ -124,59 +129,98 @@ public final class SenderFailuresPg implements SenderFailures {
                         .toList());
     }
 
-    private List<Gateway> gateways(List<AgentId> agents) {
+    @Override
+    public Map<AgentId, Set<AgentId>> routes(SenderFailure sender, List<AgentId> changed) {
+        List<Host> hosts =
+                jdbc.list(
+                        FLEET,
+                        parameters ->
+                                parameters
+                                        .text(sender.fleet())
+                                        .uuid(sender.agent().uuid())
+                                        .integer(MAX_CANDIDATES),
+                        SenderFailuresPg::host);
+        Router router = new Router(gateways(changed), new HashMap<>());
+        load(hosts.stream());
+        // An agent whose configuration is not read yet would seem to send elsewhere.
+        return hosts.stream().allMatch(each -> endpoints.isLoaded(each.effective))
+                ? hosts.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Host::agent,
+                                        each ->
+                                                router.reached(
+                                                        each,
+                                                        destinations(each, sender.exporter()))))
+                : Map.of();
+    }
+
+    private Map<AgentId, Gateway> gateways(List<AgentId> agents) {
         List<Changed> changed =
                 jdbc.list(
                         GATEWAYS,
                         parameters -> parameters.uuids(agents.stream().map(AgentId::uuid).toList()),
                         row -> new Changed(host(row), row.text("before"), row.text("after")));
         endpoints.load(changed.stream().flatMap(Changed::configs).toList());
-        return changed.stream()
-                .map(each ->
-                        new Gateway(
-                                each.host.names,
-                                each.configs()
-                                        .flatMap(hash -> endpoints.get(hash).ports().stream())
-                                        .collect(Collectors.toSet())))
-                .filter(gateway -> !gateway.ports().isEmpty())
-                .toList();
+        Map<AgentId, Gateway> gateways = new HashMap<>();
+        for (Changed each : changed) {
+            Set<Integer> ports =
+                    each.configs()
+                            .flatMap(hash -> endpoints.get(hash).ports().stream())
+                            .collect(Collectors.toSet());
+            if (!ports.isEmpty()) {
+                gateways.put(each.host.agent, new Gateway(each.host.names, ports));
+            }
+        }
+        return gateways;
     }
 
-    private List<Candidate> sendingTo(List<Gateway> gateways, List<Candidate> candidates) {
+    private List<Candidate> sendingTo(Map<AgentId, Gateway> gateways, List<Candidate> candidates) {
         if (gateways.isEmpty()) {
             return List.of();
         }
-        endpoints.load(
-                candidates.stream()
-                        .flatMap(each -> Stream.of(each.host.effective, each.host.desired))
-                        .toList());
-        // Thousands of senders have a few destinations, and there may be thousands of gateways.
-        Map<Destination, Boolean> remote = new HashMap<>();
+        load(candidates.stream().map(Candidate::host));
+        Router router = new Router(gateways, new HashMap<>());
         return candidates.stream()
                 .filter(each -> endpoints.isLoaded(each.host.effective))
                 .filter(each ->
-                        destinations(each).stream()
-                                .anyMatch(destination ->
-                                        destination.isLoopback()
-                                                ? reaches(destination, each, gateways)
-                                                : remote.computeIfAbsent(
-                                                        destination,
-                                                        _ -> reaches(destination, each, gateways))))
+                        !router.reached(each.host, destinations(each.host, each.exporter))
+                                .isEmpty())
                 .limit(MAX_RESULTS)
                 .toList();
     }
 
-    private static boolean reaches(
-            Destination destination, Candidate sender, List<Gateway> gateways) {
-        return gateways.stream()
-                .anyMatch(gateway -> gateway.receives(destination, sender.host.names));
+    private void load(Stream<Host> senders) {
+        endpoints.load(senders.flatMap(each -> Stream.of(each.effective, each.desired)).toList());
     }
 
-    private List<Destination> destinations(Candidate sender) {
-        List<Destination> effective =
-                endpoints.get(sender.host.effective).destinations(sender.exporter);
+    /**
+     * @param remote a cache: thousands of senders have a few destinations, and there may be
+     *     thousands of gateways
+     */
+    private record Router(Map<AgentId, Gateway> gateways, Map<Destination, List<AgentId>> remote) {
+        Set<AgentId> reached(Host sender, List<Destination> destinations) {
+            return destinations.stream()
+                    .map(each ->
+                            each.isLoopback()
+                                    ? at(each, sender)
+                                    : remote.computeIfAbsent(each, _ -> at(each, sender)))
+                    .flatMap(List::stream)
+                    .collect(Collectors.toSet());
+        }
+
+        private List<AgentId> at(Destination destination, Host sender) {
+            return gateways.entrySet().stream()
+                    .filter(each -> each.getValue().receives(destination, sender.names))
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
+
+    private List<Destination> destinations(Host sender, ComponentSignal exporter) {
+        List<Destination> effective = endpoints.get(sender.effective).destinations(exporter);
         return effective.isEmpty()
-                ? endpoints.get(sender.host.desired).destinations(sender.exporter)
+                ? endpoints.get(sender.desired).destinations(exporter)
                 : effective;
     }
 
@@ -186,18 +230,18 @@ public final class SenderFailuresPg implements SenderFailures {
         }
         Map<AgentId, Map<ComponentRef, ComponentError>> errors =
                 new FlowStorePg(jdbc)
-                        .current(senders.stream().map(Candidate::agent).toList()).stream()
+                        .current(senders.stream().map(each -> each.host.agent).toList()).stream()
                                 .collect(Collectors.toMap(CurrentFlow::agent, CurrentFlow::errors));
         return senders.stream()
                 .map(each ->
                         new SenderFailure(
                                 each.fleet,
-                                each.agent,
+                                each.host.agent,
                                 each.host.name,
                                 each.exporter,
                                 each.since,
                                 Optional.ofNullable(
-                                                errors.getOrDefault(each.agent, Map.of())
+                                                errors.getOrDefault(each.host.agent, Map.of())
                                                         .get(each.exporter.component()))
                                         .map(ComponentError::message)
                                         .orElse("")))
@@ -207,7 +251,6 @@ public final class SenderFailuresPg implements SenderFailures {
     private static Candidate candidate(Row row) {
         return new Candidate(
                 row.text("fleet_name"),
-                new AgentId(row.uuid("id")),
                 host(row),
                 new ComponentSignal(
                         new ComponentRef(FlowComponentKind.EXPORTER, row.text("component_id")),
@@ -222,6 +265,7 @@ public final class SenderFailuresPg implements SenderFailures {
                     alias instanceof Value.Text(String one) ? List.of(one) : alias.textsOrEmpty());
         }
         return new Host(
+                new AgentId(row.uuid("id")),
                 row.text("host_name"),
                 HostNames.of(row.text("host_name"), row.text("address"), aliases),
                 row.text("effective"),

@@ -3,6 +3,8 @@ package dev.myriarch.delivery.rollout.senders;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** A gateway that rejects requests before its pipeline counts nothing; only its senders do. */
 public interface SenderFailures {
@@ -15,4 +17,10 @@ public interface SenderFailures {
      * changing in that time are left out.
      */
     List<SenderFailure> find(String gatewayFleet, List<AgentId> changed, Instant since);
+
+    /**
+     * For the online agents of a sender's fleet, the changed agents that their exporter of the same
+     * name has as its endpoint.
+     */
+    Map<AgentId, Set<AgentId>> routes(SenderFailure sender, List<AgentId> changed);
 }

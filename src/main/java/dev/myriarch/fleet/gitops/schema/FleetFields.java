@@ -143,7 +143,7 @@ final class FleetFields {
                                     optional(
                                                     "senders",
                                                     list(NAME),
-                                                    "Fleets that export to this one through a load balancer or a DNS alias. A rollout of this fleet pauses when their exporters begin to drop data.")
+                                                    "Fleets that export to this one through a load balancer or a DNS alias. A rollout of this fleet stops when their exporters begin to drop data.")
                                             .raises(IssueCode.FLEET_NOT_FOUND)),
                             "Rollout policies, and the fleets that a rollout can affect."),
                     optional(

@@ -22,13 +22,16 @@ import org.junit.jupiter.api.Test;
 
 final class FindingsTest {
     private static final List<CheckFinding> SENDERS =
-            Findings.ofSenders(
-                    List.of(
-                            sender("payments", "pay-1"),
-                            sender("payments", "pay-2"),
-                            sender("web", "web-1")),
-                    CheckFinding.Severity.PAUSE,
-                    0);
+            Findings.byExporter(
+                            List.of(
+                                    sender("payments", "pay-1"),
+                                    sender("payments", "pay-2"),
+                                    sender("web", "web-1")))
+                    .stream()
+                    .map(each ->
+                            Findings.ofSenders(
+                                    each, CheckFinding.Severity.PAUSE, 0, Optional.empty()))
+                    .toList();
 
     private static SenderFailure sender(String fleet, String host) {
         return new SenderFailure(

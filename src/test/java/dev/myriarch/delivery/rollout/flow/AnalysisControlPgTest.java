@@ -16,6 +16,7 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.Estimate;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
 import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
+import dev.myriarch.delivery.rollout.pg.SenderFailuresPg;
 import dev.myriarch.lib.db.Jdbc;
 import java.time.Duration;
 import java.time.Instant;
@@ -160,7 +161,10 @@ final class AnalysisControlPgTest {
 
     private static AnalysisSourcePg source(ReportingFleet fleet, Rollout rollout) {
         return new AnalysisSourcePg(
-                fleet.database.database(), rollout, _ -> Optional.empty(), (_, _, _) -> List.of());
+                fleet.database.database(),
+                rollout,
+                _ -> Optional.empty(),
+                new SenderFailuresPg(fleet.database.database(), Optional::empty));
     }
 
     @Test

@@ -194,7 +194,8 @@ final class ReportingFleet implements AutoCloseable {
                                             database.clock(),
                                             isOverloaded
                                                     ? database.clock().instant()
-                                                    : Instant.EPOCH)
+                                                    : Instant.EPOCH,
+                                            database.snapshot()::current)
                                     : watch,
                             round)
                     .ifPresent(result -> {

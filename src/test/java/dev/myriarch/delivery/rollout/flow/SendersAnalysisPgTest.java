@@ -18,7 +18,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A gateway's canary has passed, and then an agent of another fleet fails to send to it. */
+/**
+ * A gateway's canary has passed, and minutes later an agent of another fleet fails to send to it.
+ */
 final class SendersAnalysisPgTest {
     private static final String POLICY =
             "waves: [{name: canary, count: 1}, {name: all, percent: 100, requireApproval: true}]";
@@ -33,6 +35,7 @@ final class SendersAnalysisPgTest {
     @BeforeEach
     void pauseForTheSender() {
         fleet.rollOut("next", HEALTHY);
+        fleet.runFor(MINUTES);
         canary = fleet.runs(1).equals("next") ? 1 : 2;
         String config =
                 """
