@@ -274,7 +274,7 @@ final class AnalysisSteps {
         };
     }
 
-    /** A completed rollout is written only when its regressions change. */
+    /** A completed rollout is written only when its regressions or their extent change. */
     private static Decision watched(RolloutDraft draft, Analysis before, Analysis measured) {
         Duration age =
                 Duration.between(
@@ -294,7 +294,8 @@ final class AnalysisSteps {
             return draft.decision();
         }
         List<String> known = ids(before.regressions());
-        if (known.equals(ids(after.regressions()))) {
+        if (known.equals(ids(after.regressions()))
+                && agents(before.regressions()).equals(agents(after.regressions()))) {
             return Decision.nothing(Optional.empty(), "");
         }
         draft.setAnalysis(after);
@@ -317,6 +318,10 @@ final class AnalysisSteps {
                             : "a later rollout has changed the agents with the regression");
         }
         return draft.decision();
+    }
+
+    private static List<Integer> agents(List<CheckFinding> findings) {
+        return findings.stream().map(each -> each.extent().agents()).toList();
     }
 
     private static List<String> ids(List<CheckFinding> findings) {

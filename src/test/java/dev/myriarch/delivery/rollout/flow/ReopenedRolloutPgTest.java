@@ -98,6 +98,18 @@ final class ReopenedRolloutPgTest {
     }
 
     @Test
+    void aRegressionThatSpreadsNamesTheFurtherHostsWithoutAnotherNotification() {
+        fleet.ownRates.put(1, UNAUTHORIZED);
+        fleet.runFor(MINUTES);
+        fleet.ownRates.put(2, UNAUTHORIZED);
+        fleet.runFor(MINUTES);
+
+        assertThat(analysis().regressions().getFirst().extent().hosts())
+                .containsExactlyInAnyOrder("host-1", "host-2");
+        assertThat(fleet.database.notices()).containsOnlyOnce("rollout.regression");
+    }
+
+    @Test
     void aClosedRegressionKeepsTheVerdictInconclusive() {
         fleet.ownRates.put(1, UNAUTHORIZED);
         fleet.runFor(MINUTES);
