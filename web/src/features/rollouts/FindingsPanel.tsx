@@ -74,9 +74,12 @@ function OpenFinding({ rollout, finding }: Props) {
   );
 }
 
-/** Where and since when. The hosts of failing senders are in another fleet, so in no wave. */
+/** Where and since when. Failing senders and regressions belong to no wave. */
 export function FindingExtent({ rollout, finding }: Props) {
-  const wave = finding.code === 'senders_failing' ? undefined : rollout.waves[finding.wave];
+  const wave =
+    finding.code === 'senders_failing' || finding.severity === 'regression'
+      ? undefined
+      : rollout.waves[finding.wave];
   return (
     <p>
       First seen <Time at={finding.since} />

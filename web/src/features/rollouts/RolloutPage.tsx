@@ -67,6 +67,21 @@ function View({ rollout }: { rollout: Rollout }) {
   // A finding that leads the page is stated there only; the panels that repeat it start closed.
   const hasVerdict = leadingFinding(rollout) !== undefined;
   const offersRevert = hasVerdict && rollout.status === 'completed';
+  // Under a regression, the waves' results from before it would contradict the verdict.
+  const waves = (
+    <Panel title="Waves" note={`${counts.succeeded} of ${plural(counts.total, 'agent')} succeeded`}>
+      <WaveStepper
+        waves={rollout.waves}
+        rollout={rollout.status}
+        current={rollout.currentWave}
+        selected={wave === null ? undefined : Number(wave)}
+      />
+      <EndOfRollout
+        estimate={rollout.estimate}
+        awaitsApproval={rollout.status === 'waiting_approval'}
+      />
+    </Panel>
+  );
   return (
     <>
       <PageHeader
@@ -123,23 +138,10 @@ function View({ rollout }: { rollout: Rollout }) {
         <Panel title="Changes" note="identical changes are grouped">
           <Changes rollouts={[rollout]} />
         </Panel>
-        <Panel
-          title="Waves"
-          note={`${counts.succeeded} of ${plural(counts.total, 'agent')} succeeded`}
-        >
-          <WaveStepper
-            waves={rollout.waves}
-            rollout={rollout.status}
-            current={rollout.currentWave}
-            selected={wave === null ? undefined : Number(wave)}
-          />
-          <EndOfRollout
-            estimate={rollout.estimate}
-            awaitsApproval={rollout.status === 'waiting_approval'}
-          />
-        </Panel>
+        {!offersRevert && waves}
         {hasVerdict ? (
           <Collapsed summary="Agents, timeline and other details">
+            {offersRevert && waves}
             <Details rollout={rollout} />
           </Collapsed>
         ) : (
