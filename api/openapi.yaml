@@ -3351,6 +3351,7 @@ components:
         actions: {type: array, items: {$ref: "#/components/schemas/Action"}}
         configFailure: {$ref: "#/components/schemas/ConfigFailure"}
         advice: {$ref: "#/components/schemas/Advice"}
+        revisionChoice: {$ref: "#/components/schemas/RevisionChoice"}
         identifyingAttributes:
           {type: object, additionalProperties: {type: string},
            deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: agent.identifyingAttributes}
@@ -3452,6 +3453,17 @@ components:
         lastHash: {type: string}
         errorMessage: {type: string}
         updatedAt: {type: string, format: date-time}
+    RevisionChoice:
+      type: object
+      description: Which revision an agent gets, and why. Absent when no fleet renders a configuration for it
+      required: [source, message]
+      properties:
+        source:
+          type: string
+          enum: [active, pinned, last_good, none]
+          description: With none, the agent keeps what it has until a rollout reaches it
+        revision: {type: string}
+        message: {type: string}
     AgentAssignment:
       type: object
       properties:

@@ -177,6 +177,7 @@ final class PackageTable {
                 core(
                         "rollout",
                         "agent: what agents report moves a rollout",
+                        "assignment: the revision that a fleet follows, and what a rollout shows about it",
                         "audit: what operators do is recorded with the change",
                         "blueprint: a policy says where it begins",
                         "blueprint.render: a fleet's self-telemetry has the interval of the data flow check",
@@ -188,6 +189,7 @@ final class PackageTable {
                         "rollout.pg",
                         "rollout",
                         "agent: what agents report is read with their targets",
+                        "assignment, assignment.pg: a decision is recorded in the revisions of its fleet",
                         "audit: a rollout is recorded in the transaction that creates it",
                         "cluster: what the planner has handled is a shared value",
                         "dataflow, dataflow.pg: a target's baseline is stored when it starts",
@@ -301,7 +303,12 @@ final class PackageTable {
                         "blueprint, blueprint.render: quotes input, and the result of rendering",
                         "gitops.model: fleets and commits",
                         "rollout, rollout.controller, rollout.policy: reverts and restarts are rollouts"),
-                adapter("revert.pg", "revert", "db: its SQL", "gitops.model: commits"),
+                adapter(
+                        "revert.pg",
+                        "revert",
+                        "db: its SQL",
+                        "gitops.model: commits",
+                        "assignment: the revisions of a fleet"),
                 api(
                         "revert.api",
                         "revert",

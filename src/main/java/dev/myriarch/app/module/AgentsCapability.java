@@ -8,6 +8,7 @@ import dev.myriarch.fleet.agent.pg.AgentCountsPg;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.agent.pg.StartingCollectorsPg;
 import dev.myriarch.fleet.assignment.AssignmentService;
+import dev.myriarch.fleet.assignment.api.ExplanationBodies;
 import dev.myriarch.fleet.assignment.api.ExplanationHandlers;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.names.DistributionNames;
@@ -69,6 +70,10 @@ public final class AgentsCapability implements Capability {
                         new AgentHandlers.Others(
                                 core.stores().repository().rendered()::find,
                                 assignment::nearestFleet,
+                                agent ->
+                                        assignment
+                                                .choice(agent)
+                                                .map(each -> ExplanationBodies.choice(each, agent)),
                                 this::newestRelease,
                                 rollouts::targetsOf,
                                 () -> stopped(readOnly),

@@ -5,16 +5,15 @@ import dev.myriarch.app.observe.LogSetup;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.app.settings.Version;
 import dev.myriarch.delivery.preview.RenderLimiter;
+import dev.myriarch.delivery.rollout.pg.RevisionRecorderPg;
 import dev.myriarch.delivery.version.SelectionKeeper;
 import dev.myriarch.delivery.version.VersionTargets;
 import dev.myriarch.delivery.version.pg.VersionSelectionStorePg;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentService;
-import dev.myriarch.fleet.assignment.Baselines;
-import dev.myriarch.fleet.assignment.Pins;
+import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.RevisionLosses;
-import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
-import dev.myriarch.fleet.assignment.pg.PinStorePg;
+import dev.myriarch.fleet.assignment.pg.RevisionStorePg;
 import dev.myriarch.fleet.gitops.pg.ReconciledRevision;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.GitopsSyncer;
@@ -68,7 +67,7 @@ public record Core(
             RepositorySource source,
             ActiveSnapshot snapshot,
             AssignmentService assignment,
-            Baselines baselines,
+            RevisionCache revisions,
             GitopsSyncer syncer,
             RenderLimiter renderings) {}
 
@@ -101,10 +100,12 @@ public record Core(
         lifecycle.add("snapshot", snapshot.follow(bus));
         Versions versions = versions(ground, stores, snapshot);
         lifecycle.add("version targets", versions.targets().follow(bus));
-        Pins pins = new Pins(new PinStorePg(ground.database(), AuditLogPg::new));
-        lifecycle.add("pins", pins.follow(bus));
-        Baselines baselines = new Baselines(new BaselineStorePg(ground.database()), pins, clock);
-        lifecycle.add("baselines", baselines.follow(bus));
+        RevisionCache revisions =
+                new RevisionCache(
+                        new RevisionStorePg(
+                                ground.database(), AuditLogPg::new, RevisionRecorderPg::record),
+                        clock);
+        lifecycle.add("revisions", revisions.follow(bus));
         AssignmentService assignment =
                 new AssignmentService(
                         snapshot,
@@ -112,7 +113,7 @@ public record Core(
                                 stores.inventory().agents(),
                                 stores.repository().assignments(),
                                 stores.repository().rendered(),
-                                baselines),
+                                revisions),
                         versions.targets()::version,
                         bus,
                         clock,
@@ -139,7 +140,7 @@ public record Core(
                 ground,
                 stores,
                 new Repository(
-                        source, snapshot, assignment, baselines, syncer, new RenderLimiter(clock)),
+                        source, snapshot, assignment, revisions, syncer, new RenderLimiter(clock)),
                 versions,
                 tracer);
     }

@@ -41,7 +41,7 @@ public final class PreviewCapability implements Capability {
                         new AssignmentDryRun(
                                 agents,
                                 assignments,
-                                core.repository().baselines(),
+                                core.repository().revisions(),
                                 core.versions().targets()::version),
                         new Previewer.Rollouts(
                                 new RolloutViewsPg(core.database()),

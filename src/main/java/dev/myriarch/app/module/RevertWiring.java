@@ -1,7 +1,7 @@
 package dev.myriarch.app.module;
 
 import dev.myriarch.delivery.revert.FleetContext;
-import dev.myriarch.delivery.revert.PinReconciler;
+import dev.myriarch.delivery.revert.RevisionReconciler;
 import dev.myriarch.delivery.revert.api.FleetActionHandlers;
 import dev.myriarch.delivery.revert.api.RevertBodies;
 import dev.myriarch.delivery.revert.pg.RevertStorePg;
@@ -10,8 +10,8 @@ import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.fleet.assignment.FleetRenderer;
-import dev.myriarch.fleet.assignment.Pins;
-import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.auth.pg.PrincipalNamesPg;
@@ -23,18 +23,18 @@ import java.util.Optional;
 
 /** Builds reverts, pins and restarts of fleets on behalf of {@link RolloutCapability}. */
 final class RevertWiring {
-    private final Pins pins;
-    private final PinReconciler reconciler;
+    private final RevisionCache revisions;
+    private final RevisionReconciler reconciler;
     private final RevertBodies bodies;
     private final FleetActionHandlers handlers;
 
     RevertWiring(
             Core core, RolloutRunner runner, SecretRedactor redactor, ReadOnlySwitch readOnly) {
-        this.pins = core.repository().baselines().pins();
+        this.revisions = core.repository().revisions();
         FleetContext context =
                 new FleetContext(
-                        pins,
-                        new FleetRenderer(core.stores().inventory().agents(), pins),
+                        revisions,
+                        new FleetRenderer(core.stores().inventory().agents(), revisions),
                         new RevertStorePg(core.database()),
                         new RolloutStorePg(core.database()),
                         new RequestedRollouts(
@@ -42,7 +42,7 @@ final class RevertWiring {
                         core.stores().replicas()::withoutPins,
                         core.bus(),
                         core.clock());
-        this.reconciler = new PinReconciler(context, core.repository().assignment()::reassign);
+        this.reconciler = new RevisionReconciler(context, core.repository().assignment()::reassign);
         this.bodies =
                 new RevertBodies(
                         core.stores().repository().rendered(),
@@ -57,12 +57,12 @@ final class RevertWiring {
                         readOnly::isOn);
     }
 
-    void reconcile(Snapshot active) {
-        reconciler.reconcile(active);
+    RevisionReconciler reconciler() {
+        return reconciler;
     }
 
     Optional<FleetPinDto> pin(String fleet) {
-        return pins.current().holding(fleet).map(bodies::pin);
+        return Optional.ofNullable(revisions.pins().get(fleet)).filter(Pin::holds).map(bodies::pin);
     }
 
     Map<Operation, ApiHandler> handlers() {

@@ -9,7 +9,6 @@ import dev.myriarch.delivery.executor.ExecutorSecrets;
 import dev.myriarch.delivery.executor.ExternalEffectDispatcher;
 import dev.myriarch.delivery.executor.Launchers;
 import dev.myriarch.delivery.executor.PrometheusCalls;
-import dev.myriarch.delivery.revert.PinnedRevisions;
 import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -44,7 +43,6 @@ import dev.myriarch.distribution.artifact.Relays;
 import dev.myriarch.distribution.artifact.io.ComponentLists;
 import dev.myriarch.distribution.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.fleet.agent.Agent;
-import dev.myriarch.fleet.assignment.BaselineKeeper;
 import dev.myriarch.fleet.assignment.KnownRejections;
 import dev.myriarch.fleet.assignment.StoppedChanges;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
@@ -107,7 +105,6 @@ public final class RolloutCapability implements Capability {
     private final WindowHandlers windows;
     private final VersionWiring versions;
     private final RevertWiring reverts;
-    private final BaselineKeeper baselines;
     private final ExecutorCalls calls;
     private final CheckCalls checks;
     private final AnalysisRounds rounds;
@@ -175,7 +172,6 @@ public final class RolloutCapability implements Capability {
                                 rounds,
                                 this::answered,
                                 core.clock()));
-        this.baselines = new BaselineKeeper(core.repository().baselines());
         this.runner =
                 new RolloutRunner(
                         core.repository().snapshot(),
@@ -193,9 +189,9 @@ public final class RolloutCapability implements Capability {
                                 new CommitAuthorsPg(core.database(), authors),
                                 new StoppedChanges(
                                                 core.stores().inventory().agents(),
-                                                core.repository().baselines())
+                                                core.repository().revisions())
                                         ::among,
-                                new PinnedRevisions(core.repository().baselines()),
+                                core.repository().revisions(),
                                 new KnownRejections(
                                                 core.stores().inventory().agents(),
                                                 core.stores().repository().rendered())
@@ -305,7 +301,7 @@ public final class RolloutCapability implements Capability {
      * only some of them, and those that come later join the last wave.
      */
     private void plan() {
-        // Read first: the keeper refuses a revision that was replaced before the check.
+        // Read first: the reconciler rejects a revision that was replaced before the check.
         Optional<Snapshot> active = core.repository().snapshot().current();
         if (active.isEmpty() || !core.repository().syncer().isFollowed()) {
             return;
@@ -314,9 +310,9 @@ public final class RolloutCapability implements Capability {
             Span.run(
                     "rollouts.plan.configurations",
                     () -> {
-                        if (baselines.update(active.get())) {
+                        if (reverts.reconciler().record(active.get())) {
                             try {
-                                reverts.reconcile(active.get());
+                                reverts.reconciler().reconcilePins(active.get());
                             } finally {
                                 runner.plan();
                             }
@@ -414,7 +410,7 @@ public final class RolloutCapability implements Capability {
     public void start(JobRunner jobs) {
         // Also when the event that tells of a choice is lost.
         jobs.start(Job.everywhere("version-targets", TARGETS, core.versions().targets()::reload));
-        jobs.start(Job.everywhere("pins", TARGETS, core.repository().baselines().pins()::reload));
+        jobs.start(Job.everywhere("pins", TARGETS, core.repository().revisions()::reloadPins));
         JobRunner.Started round =
                 jobs.start(
                         Job.onLeader("rollouts", PACE, scheduler::run).restingUpTo(LONGEST_REST));

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.VersionRef;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
 import dev.myriarch.distribution.artifact.io.ComponentLists;
 import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.VersionFit;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
@@ -47,21 +48,15 @@ final class VersionGate implements ConfigGate {
                                 .flatMap(name -> agents.componentSetOf(name, target.version()))
                                 .flatMap(agents::components)
                                 .map(ComponentSet::new);
-        Snapshot source =
+        FleetSource source =
                 core.repository()
-                        .baselines()
-                        .pins()
-                        .current()
-                        .source(snapshot, fleet.name())
-                        .orElse(snapshot);
+                        .revisions()
+                        .before(snapshot)
+                        .assigned(fleet)
+                        .orElse(new FleetSource(snapshot, fleet));
         VersionFit.Fit found =
-                new VersionFit(agents)
-                        .check(
-                                source,
-                                source.fleet(fleet.name()).orElse(fleet),
-                                members,
-                                target.version(),
-                                components);
+                new VersionFit(agents).check(source, members, target.version(), components);
+
         List<String> issues = new ArrayList<>(found.issues());
         if (components.filter(set -> !set.contains(ComponentKind.EXTENSION, "opamp")).isPresent()) {
             issues.add("the collector contains no extension opamp, which the supervisor needs");

@@ -8,9 +8,10 @@ import java.time.Instant;
  *
  * @param replacedBy the revision of the rollout that replaced it
  * @param byRevert that rollout was a revert
+ * @param good false once an operator has reverted it
  */
 public record EarlierRevision(
-        Commit commit, Commit replacedBy, Instant replacedAt, boolean byRevert) {
+        Commit commit, Commit replacedBy, Instant replacedAt, boolean byRevert, boolean good) {
     public String revision() {
         return commit.sha();
     }

@@ -4,7 +4,7 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.Pin;
-import dev.myriarch.fleet.assignment.Pins;
+import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.EventBus;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * @param olderReplicas names of live replicas that would ignore a pin or a restart
  */
 public record FleetContext(
-        Pins pins,
+        RevisionCache revisions,
         FleetRenderer renderer,
         RevertStore store,
         RolloutStore rollouts,
@@ -39,13 +39,18 @@ public record FleetContext(
 
     /** Stores the next state of a pin and notifies all replicas; false when it has changed. */
     boolean update(Pin expected, Pin next, List<AuditEvent> records) {
-        boolean written = pins.store().update(expected, next, records, clock.instant());
+        boolean written = revisions.store().update(expected, next, records, clock.instant());
         announce(expected.fleet());
         return written;
     }
 
+    /** In any state but released, and not older than the call. */
+    public Optional<Pin> pin(String fleet) {
+        return Optional.ofNullable(revisions.reloadPins().get(fleet));
+    }
+
     void announce(String fleet) {
-        pins.reload();
+        revisions.reloadPins();
         bus.publish(new BusEvent.FleetVersionChanged(fleet));
     }
 }

@@ -2,7 +2,11 @@ package dev.myriarch.delivery.revert;
 
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
@@ -19,7 +23,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Reverts and unpins fleets, on any replica and without Git. It stores the pin; {@link
- * PinReconciler} does the rest on the leader. Thread-safe.
+ * RevisionReconciler} does the rest on the leader. Thread-safe.
  */
 public final class FleetReverts {
     private final FleetContext context;
@@ -35,18 +39,21 @@ public final class FleetReverts {
      */
     public RevertPlan plan(Snapshot active, Fleet fleet, String to, BooleanSupplier isOver) {
         String name = fleet.name();
-        Optional<Pin> pin = context.pins().reload().holding(name);
-        RevertTargets targets = new RevertTargets(name, context.store().earlier(name), pin);
+        Optional<Pin> pin = context.pin(name).filter(Pin::holds);
+        FleetRevisions own = context.revisions().store().read().of(name);
+        AssignmentHistory history = context.revisions().before(active);
+        RevertTargets targets =
+                new RevertTargets(name, context.store().earlier(own.replacements()), pin);
         Optional<String> revision =
                 to.isEmpty() ? targets.byDefault() : Optional.of(targets.resolve(to));
-        Optional<Snapshot> source =
-                revision.flatMap(each -> context.pins().revision(active, each))
-                        .filter(each -> each.fleet(name).isPresent());
+        Optional<FleetSource> source =
+                revision.flatMap(each -> history.source(each, own.nameIn(each)))
+                        .map(then -> then.pinned(active, active, context.clock().instant()));
         RevertDiff diff =
                 source.map(each ->
                                 RevertDiff.of(
                                         context.renderer().members(name).iterator(),
-                                        agent -> context.renderer().render(each, name, agent),
+                                        agent -> context.renderer().render(each, agent),
                                         isOver))
                         .orElse(RevertDiff.NONE);
         Optional<String> refusal;
@@ -107,14 +114,22 @@ public final class FleetReverts {
         if (plan.refusal().isPresent()) {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, plan.refusal().get());
         }
+        RevisionStore store = context.revisions().store();
+        RevisionStore.State read = store.read();
+        String to = plan.to().orElseThrow();
         Pin pin =
                 new Pin(
                         id,
                         fleet,
                         Pin.State.REQUESTED,
-                        plan.to().orElseThrow(),
+                        to,
+                        read.of(fleet).nameIn(to),
                         new Pin.Reverted(
-                                active.revision(), plan.gitRange(), active.revision(), List.of()),
+                                active.revision(),
+                                fleet,
+                                plan.gitRange(),
+                                active.revision(),
+                                List.of()),
                         request);
         Value.Mapping details =
                 new Value.Mapping(
@@ -127,15 +142,16 @@ public final class FleetReverts {
                                 Value.of(request.expedited()),
                                 "reason",
                                 Value.of(request.reason())));
-        if (!context.pins()
-                .store()
-                .create(
-                        pin,
-                        AuditAction.REVERT_FLEET.event(
-                                request.at(), request.by(), fleet, true, details))) {
+        FleetRevisions next =
+                read.of(fleet).reverted(id, to, request.at()).withPin(Optional.of(pin));
+        AuditEvent record =
+                AuditAction.REVERT_FLEET.event(request.at(), request.by(), fleet, true, details);
+        if (!read.revision().equals(active.revision())
+                || !store.keptRevisions().contains(to)
+                || !store.write(read, List.of(next), List.of(record))) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "the server has applied another revision meanwhile; check the diff and try again");
+                    "the revisions of the fleet have changed meanwhile; check the diff and try again");
         }
         context.announce(fleet);
         return pin;
@@ -150,9 +166,8 @@ public final class FleetReverts {
         // The leader moves a new pin on once, so the second attempt finds it settled.
         for (int attempt = 0; attempt < 2; attempt++) {
             Pin pin =
-                    context.pins()
-                            .reload()
-                            .holding(fleet)
+                    context.pin(fleet)
+                            .filter(Pin::holds)
                             .orElseThrow(() ->
                                     new MyriarchException(
                                             ErrorCode.PRECONDITION_FAILED,

@@ -1,11 +1,12 @@
 package dev.myriarch.delivery.revert;
 
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import java.util.List;
 
 /** What reverts and restarts read besides pins and rollouts. Thread-safe. */
 public interface RevertStore {
-    /** For each of the fleet's last ten rollouts that replaced a revision, the latest first. */
-    List<EarlierRevision> earlier(String fleet);
+    /** Adds their commits, and leaves out revisions whose files are not kept. */
+    List<EarlierRevision> earlier(List<FleetRevisions.Replacement> replacements);
 
     /** Whether the applied revision is a commit, and not the state of a directory. */
     boolean isGit();

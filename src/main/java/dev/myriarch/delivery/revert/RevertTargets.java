@@ -28,11 +28,16 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
     }
 
     /**
-     * The revision before the latest commit that reached the fleet. For a pinned fleet it is the
-     * pinned one, so that a repeated command never brings the reverted change back.
+     * The good revision before the latest commit that reached the fleet. For a pinned fleet it is
+     * the pinned one, so that a repeated command never brings the reverted change back.
      */
     Optional<String> byDefault() {
-        return pin.map(Pin::revision).or(() -> latestCommit().map(EarlierRevision::revision));
+        return pin.map(Pin::revision)
+                .or(() ->
+                        earlier.stream()
+                                .filter(each -> each.good() && !each.byRevert())
+                                .findFirst()
+                                .map(EarlierRevision::revision));
     }
 
     private Optional<EarlierRevision> latestCommit() {

@@ -1,6 +1,6 @@
 /**
- * Reverts, unpins and restarts whole fleets. Start with {@link FleetReverts}; {@link PinReconciler}
- * is the part of the leader.
+ * Reverts, unpins and restarts whole fleets. Start with {@link FleetReverts}; {@link
+ * RevisionReconciler} is the part of the leader.
  */
 @NullMarked
 package dev.myriarch.delivery.revert;

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 /**
  * What the active revision means for an agent, and why.
@@ -39,18 +38,17 @@ public record AgentExplanation(
     }
 
     /**
-     * @param pinned the revision that a fleet is pinned to
      * @param components what the agent's collector contains, when it is known
      * @param path which values of the configuration are told; see {@link Snapshot#explain}
      * @param isOver as there
      */
     public static AgentExplanation of(
-            Snapshot snapshot,
-            Function<String, Optional<Snapshot>> pinned,
+            AssignmentHistory history,
             Agent agent,
             Optional<ComponentSet> components,
             String path,
             BooleanSupplier isOver) {
+        Snapshot snapshot = history.evaluated();
         AgentFacts facts = AgentFacts.of(snapshot, agent);
         List<FleetVerdict> verdicts = FleetVerdict.all(snapshot.fleets(), facts.view());
         AgentExplanation without =
@@ -72,9 +70,10 @@ public record AgentExplanation(
             case FleetMatcher.Match.Ambiguous ambiguous -> without.because(ambiguous.message());
             case FleetMatcher.Match.Member(Fleet fleet) -> {
                 Optional<String> lock = facts.lock(fleet);
-                Snapshot source = pinned.apply(fleet.name()).orElse(snapshot);
+                FleetSource source =
+                        history.assigned(fleet).orElse(new FleetSource(snapshot, fleet));
                 yield new AgentExplanation(
-                        source.revision(),
+                        source.revision().revision(),
                         facts.labels(),
                         verdicts,
                         Optional.of(fleet),
@@ -82,12 +81,13 @@ public record AgentExplanation(
                         lock.isPresent()
                                 ? Optional.empty()
                                 : Optional.of(
-                                        source.explain(
-                                                source.fleet(fleet.name()).orElse(fleet),
-                                                AgentFacts.of(source, agent).context(components),
-                                                Map.of(),
-                                                path,
-                                                isOver)));
+                                        source.revision()
+                                                .explain(
+                                                        source.fleet(),
+                                                        source.context(agent, components),
+                                                        Map.of(),
+                                                        path,
+                                                        isOver)));
             }
         };
     }

@@ -26,10 +26,20 @@ record AgentFacts(
         Map<String, String> view,
         Snapshot.InventoryFacts inventory) {
     static AgentFacts of(Snapshot snapshot, Agent agent) {
+        return of(snapshot.inventory(reported(agent)), agent);
+    }
+
+    /** The attribute view that inventory entries select by. */
+    static Map<String, String> reported(Agent agent) {
+        Description own = agent.description();
+        return AttributeView.of(own.identifying(), own.nonIdentifying(), own.tokenLabels());
+    }
+
+    static AgentFacts of(Snapshot.InventoryFacts inventory, Agent agent) {
         Description description = agent.description();
         Seen seen =
                 see(
-                        snapshot,
+                        inventory,
                         description.identifying(),
                         description.nonIdentifying(),
                         description.tokenLabels());
@@ -49,6 +59,14 @@ record AgentFacts(
             Map<String, String> tokenLabels) {
         Snapshot.InventoryFacts inventory =
                 snapshot.inventory(AttributeView.of(identifying, nonIdentifying, tokenLabels));
+        return see(inventory, identifying, nonIdentifying, tokenLabels);
+    }
+
+    private static Seen see(
+            Snapshot.InventoryFacts inventory,
+            Map<String, String> identifying,
+            Map<String, String> nonIdentifying,
+            Map<String, String> tokenLabels) {
         Map<String, String> labels = new TreeMap<>(tokenLabels);
         labels.putAll(inventory.labels());
         return new Seen(labels, AttributeView.of(identifying, nonIdentifying, labels), inventory);

@@ -10,6 +10,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.List;
@@ -61,11 +62,11 @@ public final class AssignmentDecider {
      * @param history asked about pins, and about an agent that enters a fleet
      */
     public static Decision decide(
-            Snapshot snapshot,
             Agent agent,
             Optional<ComponentSet> components,
             Function<Fleet, Optional<SemanticVersion>> versions,
             AssignmentHistory history) {
+        Snapshot snapshot = history.evaluated();
         AgentFacts facts = AgentFacts.of(snapshot, agent);
         Map<String, String> labels = facts.labels();
         Outcome unassigned = Outcome.unassigned(agent.assignment(), labels);
@@ -84,7 +85,7 @@ public final class AssignmentDecider {
                                 new Membership(
                                         snapshot, fleet, agent, labels, versions.apply(fleet)),
                                 facts.context(components),
-                                new JoiningAgent(snapshot, fleet, agent, components, history));
+                                new JoiningAgent(fleet, agent, components, history));
             }
         };
     }
@@ -149,54 +150,41 @@ public final class AssignmentDecider {
         }
     }
 
+    /** A pinned fleet never falls back to the evaluated revision, which has the reverted change. */
     private static Decision member(
             Membership member, RenderRequest.AgentContext context, JoiningAgent joining) {
-        Optional<String> pinned = joining.history().pinned(member.fleet().name());
-        return pinned.isPresent()
-                ? pinned(member, pinned.get(), joining)
-                : rendered(
-                        member,
-                        member.snapshot(),
-                        member.snapshot().render(member.fleet(), context),
-                        joining);
-    }
-
-    /** Never falls back to the evaluated revision, which has the reverted change. */
-    private static Decision pinned(Membership member, String revision, JoiningAgent joining) {
-        Optional<Snapshot> source = joining.history().revision(revision);
-        Optional<Fleet> fleet = source.flatMap(each -> each.fleet(member.fleet().name()));
-        if (fleet.isEmpty()) {
-            return new Decision(
-                    Result.RENDER_ERROR,
-                    member.keeps(
-                            member.agent().assignment().assigned(),
-                            "the fleet is pinned to revision %s, which the server cannot read; unpin the fleet"
-                                    .formatted(revision)));
+        Optional<String> pinned =
+                joining.history()
+                        .pin(member.fleet().name())
+                        .map(pin ->
+                                "the fleet is pinned to revision "
+                                        + ShortRevision.of(pin.revision()));
+        Optional<FleetSource> found = joining.history().assigned(member.fleet());
+        if (found.isEmpty()) {
+            return failed(
+                    member,
+                    pinned.orElseThrow() + ", which the server cannot read; unpin the fleet");
         }
-        return rendered(
-                member,
-                source.get(),
-                JoiningAgent.render(
-                        source.get(), fleet.get(), member.agent(), joining.components()),
-                joining);
-    }
-
-    private static Decision rendered(
-            Membership member, Snapshot source, RenderResult result, JoiningAgent joining) {
-        Assignment before = member.agent().assignment();
+        FleetSource source = found.get();
+        RenderResult result =
+                pinned.isPresent()
+                        ? source.render(member.agent(), joining.components())
+                        : member.snapshot().render(member.fleet(), context);
         return switch (result) {
             case RenderResult.Failed failed ->
-                    new Decision(
-                            Result.RENDER_ERROR, member.keeps(before.assigned(), failed.summary()));
+                    failed(member, failed.summary() + pinned.map("; "::concat).orElse(""));
             case RenderResult.Rendered rendered ->
                     assigned(
                             member,
                             RenderedConfig.of(
-                                    rendered,
-                                    source.fleet(member.fleet().name()).orElseThrow(),
-                                    source.revision()),
+                                    rendered, source.fleet(), source.revision().revision()),
                             joining);
         };
+    }
+
+    private static Decision failed(Membership member, String error) {
+        return new Decision(
+                Result.RENDER_ERROR, member.keeps(member.agent().assignment().assigned(), error));
     }
 
     /**

@@ -8,13 +8,13 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Evaluates every agent against a candidate revision with the code that assigns agents, and stores
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public final class AssignmentDryRun {
     private final AgentScan agents;
     private final ComponentSets components;
-    private final Baselines baselines;
+    private final RevisionCache revisions;
     private final FleetRenderer renderer;
     private final StoppedChanges stopped;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
@@ -40,13 +40,13 @@ public final class AssignmentDryRun {
     public AssignmentDryRun(
             AgentStore agents,
             AssignmentStore assignments,
-            Baselines baselines,
+            RevisionCache revisions,
             Function<Fleet, Optional<SemanticVersion>> versions) {
         this.agents = new AgentScan(agents, assignments);
         this.components = new ComponentSets(agents);
-        this.baselines = baselines;
-        this.renderer = new FleetRenderer(agents, baselines.pins());
-        this.stopped = new StoppedChanges(agents, baselines);
+        this.revisions = revisions;
+        this.renderer = new FleetRenderer(agents, revisions);
+        this.stopped = new StoppedChanges(agents, revisions);
         this.versions = versions;
     }
 
@@ -55,25 +55,28 @@ public final class AssignmentDryRun {
 
     /** Returns the outcome for each pinned fleet, by name. */
     public List<PinOutcome> run(Snapshot candidate, Listener listener) {
-        List<PinOutcome> pins =
-                baselines.pins().reload().pins().values().stream()
-                        .filter(Pin::holds)
-                        .sorted(Comparator.comparing(Pin::fleet))
-                        .map(pin -> new PinOutcome(pin, renderer.judge(pin, candidate)))
-                        .toList();
-        // The pin of a deleted fleet still holds while its agents move to other fleets.
-        Set<String> unpinned =
-                pins.stream()
-                        .filter(each -> each.verdict() instanceof FleetRenderer.Verdict.Ends)
-                        .map(each -> each.pin().fleet())
-                        .filter(fleet -> candidate.fleet(fleet).isPresent())
-                        .collect(Collectors.toSet());
-        AssignmentHistory history = baselines.beforePreview(candidate, unpinned);
+        Map<String, Pin> then = new TreeMap<>(revisions.reloadPins());
+        List<PinOutcome> pins = new ArrayList<>();
+        for (Pin pin : then.values().stream().filter(Pin::holds).toList()) {
+            List<Pin> inherited =
+                    renderer.successors(pin, candidate).stream()
+                            .map(name -> pin.inheritedBy(name, pin.id()))
+                            .toList();
+            for (Pin each : inherited.isEmpty() ? List.of(pin) : inherited) {
+                FleetRenderer.Verdict verdict = renderer.judge(each, candidate, pin.fleet());
+                pins.add(new PinOutcome(each, verdict));
+                // The pin of a deleted fleet still holds while its agents move to other fleets.
+                boolean ends =
+                        verdict instanceof FleetRenderer.Verdict.Ends
+                                && candidate.fleet(each.fleet()).isPresent();
+                then.put(each.fleet(), ends ? each.with(Pin.State.RELEASED) : each);
+            }
+        }
+        AssignmentHistory history = revisions.beforePreview(candidate, then);
         agents.each(agent ->
                 listener.onDecision(
                         agent,
-                        AssignmentDecider.decide(
-                                candidate, agent, components.of(agent), versions, history)));
+                        AssignmentDecider.decide(agent, components.of(agent), versions, history)));
         return pins;
     }
 
@@ -85,6 +88,6 @@ public final class AssignmentDryRun {
     /** As {@link StoppedChanges#among}. */
     public Set<AgentId> stopped(
             Snapshot candidate, String fleet, Map<AgentId, ConfigHash> assigned) {
-        return stopped.among(baselines.beforePreview(candidate, Set.of()), fleet, assigned);
+        return stopped.among(revisions.beforePreview(candidate, Map.of()), fleet, assigned);
     }
 }

@@ -1,29 +1,70 @@
 package dev.myriarch.fleet.assignment;
 
+import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.ConfigHash;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * The earlier revisions and rollouts that an assignment depends on, besides the revision that it
- * evaluates.
+ * What an assignment depends on besides the revision that it evaluates. Read on demand.
+ *
+ * @param kept gives no revision whose files are missing or cannot be parsed
+ * @param replaced as {@link RevisionStore#replaced}
  */
-public interface AssignmentHistory {
-    /** When the evaluated revision was applied. */
-    Instant appliedAt();
+public record AssignmentHistory(
+        Snapshot evaluated,
+        Map<String, Pin> pins,
+        Supplier<RevisionStore.State> state,
+        Function<String, Optional<Snapshot>> kept,
+        Function<UUID, Map<ConfigHash, ConfigHash>> replaced) {
+    /** Empty when the fleet follows the evaluated revision. */
+    public Optional<Pin> pin(String fleet) {
+        return Optional.ofNullable(pins.get(fleet)).filter(Pin::holds);
+    }
 
-    /** By name. Deleted fleets are included while a fleet has no good revision. */
-    Map<String, FleetHistory> fleets();
+    public FleetRevisions of(String fleet) {
+        return state.get().of(fleet).withPin(pin(fleet));
+    }
 
-    /** The revision that a fleet is pinned to; empty when it follows the evaluated one. */
-    Optional<String> pinned(String fleet);
+    Optional<Snapshot> revision(String revision) {
+        return revision.equals(evaluated.revision())
+                ? Optional.of(evaluated)
+                : kept.apply(revision).map(each -> each.withPublicUrl(evaluated.publicUrl()));
+    }
 
-    /** Empty when the files of the revision are not kept, or cannot be parsed. */
-    Optional<Snapshot> revision(String revision);
+    /** A fleet as a revision declares it, under the first of these names that the revision has. */
+    public Optional<FleetSource> source(String revision, String... names) {
+        return revision(revision)
+                .flatMap(then ->
+                        Stream.of(names)
+                                .flatMap(name -> then.fleet(name).stream())
+                                .findFirst()
+                                .map(fleet -> new FleetSource(then, fleet)));
+    }
 
-    /** The configuration that all agents had which the rollout was to change to {@code next}. */
-    Optional<ConfigHash> replacedBy(UUID rollout, ConfigHash next);
+    Optional<FleetSource> source(FleetRevisions.Entry entry) {
+        return source(entry.revision(), entry.declaredAs());
+    }
+
+    /** What the fleet's agents are assigned; empty when it is pinned to an unreadable revision. */
+    public Optional<FleetSource> assigned(Fleet fleet) {
+        return pin(fleet.name())
+                .map(this::pinned)
+                .orElseGet(() -> Optional.of(new FleetSource(evaluated, fleet)));
+    }
+
+    Optional<FleetSource> pinned(Pin pin) {
+        Snapshot reverted = revision(pin.reverted().revision()).orElse(evaluated);
+        return source(pin.revision(), pin.declaredAs(), pin.fleet())
+                .map(each -> each.pinned(evaluated, reverted, pin.request().at()));
+    }
+
+    Optional<FleetSource> reverted(Pin pin) {
+        return source(pin.reverted().revision(), pin.reverted().declaredAs(), pin.fleet());
+    }
 }

@@ -59,7 +59,7 @@ public final class AssignmentService implements AgentAssigner {
             AgentStore agents,
             AssignmentStore assignments,
             RenderedConfigStore configs,
-            Baselines baselines) {}
+            RevisionCache revisions) {}
 
     /**
      * @param versions the target version of a fleet
@@ -91,14 +91,14 @@ public final class AssignmentService implements AgentAssigner {
         Optional<Agent> agent = Optional.of(read);
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             Optional<Snapshot> before = snapshot.current();
-            Pins pins = stores.baselines().pins();
-            Map<String, Pin> pinned = pins.current().pins();
+            Map<String, Pin> pinned = stores.revisions().pins();
             Pass pass = new Pass();
             Optional<Assigned> assigned = agent.flatMap(known -> assign(known, pass));
             pass.publish(bus::tellOthers);
             // The leader evaluates a fleet after its pin has changed, but may have done so already.
             if (snapshot.reload().equals(before)
-                    && (pass.assigned.isEmpty() || pins.reload().pins().equals(pinned))) {
+                    && (pass.assigned.isEmpty()
+                            || stores.revisions().reloadPins().equals(pinned))) {
                 return assigned;
             }
             agent = stores.agents().find(read.id());
@@ -119,12 +119,26 @@ public final class AssignmentService implements AgentAssigner {
         return snapshot.current()
                 .map(current ->
                         AgentExplanation.of(
-                                current,
-                                fleet -> stores.baselines().pins().current().source(current, fleet),
+                                stores.revisions().before(current),
                                 agent,
                                 components.of(agent),
                                 path,
                                 isOver));
+    }
+
+    /** Which revision an agent gets, and why. Empty when no fleet configures it. */
+    public Optional<RevisionChoice> choice(Agent agent) {
+        Assignment now = agent.assignment();
+        Optional<Snapshot> active =
+                snapshot.current().filter(_ -> now.assigned().isPresent() && now.error().isEmpty());
+        return active.flatMap(each -> now.fleet().flatMap(each::fleet))
+                .map(fleet ->
+                        new JoiningAgent(
+                                        fleet,
+                                        agent,
+                                        components.of(agent),
+                                        stores.revisions().before(active.orElseThrow()))
+                                .choice());
     }
 
     /**
@@ -160,7 +174,7 @@ public final class AssignmentService implements AgentAssigner {
 
     /** The same for these agents. */
     public int reassign(List<AgentId> ids) {
-        stores.baselines().pins().reload();
+        stores.revisions().reloadPins();
         List<Future<Integer>> chunks = new ArrayList<>();
         try (ExecutorService workers =
                 Executors.newFixedThreadPool(WORKERS, Thread.ofVirtual().factory())) {
@@ -268,11 +282,7 @@ public final class AssignmentService implements AgentAssigner {
         Instant begin = clock.instant();
         AssignmentDecider.Decision decision =
                 AssignmentDecider.decide(
-                        current,
-                        agent,
-                        components.of(agent),
-                        versions,
-                        stores.baselines().before(current));
+                        agent, components.of(agent), versions, stores.revisions().before(current));
         evaluated.accept(decision.result(), Duration.between(begin, clock.instant()));
         if (!decision.change().differsFrom(agent)) {
             return Optional.empty();

@@ -3,10 +3,13 @@ package dev.myriarch.fleet.assignment;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.HashSet;
@@ -23,18 +26,22 @@ public final class FleetRenderer {
     private static final int MAX_PATHS = 20;
 
     private final AgentStore agents;
-    private final Pins pins;
+    private final RevisionCache revisions;
     private final ComponentSets components;
 
-    public FleetRenderer(AgentStore agents, Pins pins) {
+    public FleetRenderer(AgentStore agents, RevisionCache revisions) {
         this.agents = agents;
-        this.pins = pins;
+        this.revisions = revisions;
         this.components = new ComponentSets(agents);
     }
 
     /** The agents that the fleet configures, loaded in batches as the stream is consumed. */
     public Stream<Agent> members(String fleet) {
-        return pins.store().members(fleet).stream()
+        return load(revisions.store().members(fleet));
+    }
+
+    private Stream<Agent> load(List<AgentId> all) {
+        return all.stream()
                 .gather(Gatherers.windowFixed(CHUNK))
                 .flatMap(ids -> agents.findBriefly(ids).stream())
                 .filter(agent ->
@@ -42,10 +49,44 @@ public final class FleetRenderer {
                                 || agent.assignment().assigned().isPresent());
     }
 
-    /** With the inventory of that revision, which must have the fleet. */
-    public RenderResult render(Snapshot revision, String fleet, Agent agent) {
-        return JoiningAgent.render(
-                revision, revision.fleet(fleet).orElseThrow(), agent, components.of(agent));
+    public RenderResult render(FleetSource source, Agent agent) {
+        return source.render(agent, components.of(agent));
+    }
+
+    /**
+     * The fleets that inherit the pin of a fleet that a commit no longer has: those that are new,
+     * and have its selector or one of its agents.
+     */
+    public List<String> successors(Pin pin, Snapshot commit) {
+        if (commit.fleet(pin.fleet()).isPresent()
+                || pin.reverted().checked().equals(commit.revision())) {
+            return List.of();
+        }
+        AssignmentHistory history = revisions.before(commit);
+        Optional<Snapshot> before =
+                history.revision(pin.reverted().checked())
+                        .or(() -> history.revision(pin.reverted().revision()));
+        Optional<FleetSource> deleted =
+                history.source(pin.reverted().checked(), pin.fleet())
+                        .or(() -> history.reverted(pin));
+        return commit.fleets().stream()
+                .filter(fleet -> before.flatMap(each -> each.fleet(fleet.name())).isEmpty())
+                .filter(fleet ->
+                        deleted.filter(each -> replaces(fleet, each)).isPresent()
+                                || configuredBy(pin)
+                                        .anyMatch(new FleetSource(commit, fleet)::selects))
+                .map(Fleet::name)
+                .toList();
+    }
+
+    private boolean replaces(Fleet fleet, FleetSource deleted) {
+        return fleet.match().selector().equals(deleted.fleet().match().selector())
+                || members(fleet.name()).anyMatch(deleted::selects);
+    }
+
+    private Stream<Agent> configuredBy(Pin pin) {
+        return Stream.concat(
+                members(pin.fleet()), load(revisions.store().formerMembers(pin.fleet())));
     }
 
     /** What a commit means for a pin. */
@@ -60,28 +101,34 @@ public final class FleetRenderer {
         record Stays(List<String> remaining) implements Verdict {}
     }
 
-    public Verdict judge(Pin pin, Snapshot commit) {
-        String fleet = pin.fleet();
-        if (commit.fleet(fleet).isEmpty()) {
-            return new Verdict.Ends();
+    /**
+     * @param membersOf the fleet that the pin's agents are stored in, which in the preview of a
+     *     rename is not the pin's
+     */
+    public Verdict judge(Pin pin, Snapshot commit, String membersOf) {
+        AssignmentHistory history = revisions.before(commit);
+        Optional<FleetSource> next = history.source(commit.revision(), pin.fleet());
+        if (next.isEmpty()) {
+            // A later commit may give these agents a fleet with the reverted change.
+            boolean leavesAgents =
+                    configuredBy(pin)
+                            .map(agent -> commit.match(AgentFacts.of(commit, agent).view()))
+                            .anyMatch(match -> !(match instanceof FleetMatcher.Match.Member));
+            return leavesAgents ? new Verdict.Stays(List.of()) : new Verdict.Ends();
         }
-        Optional<Snapshot> good =
-                pins.revision(commit, pin.revision()).filter(each -> each.fleet(fleet).isPresent());
-        Optional<Snapshot> bad =
-                pins.revision(commit, pin.reverted().revision())
-                        .filter(each -> each.fleet(fleet).isPresent());
+        Optional<FleetSource> good = history.pinned(pin);
+        Optional<FleetSource> bad = history.reverted(pin);
         if (good.isEmpty() || bad.isEmpty()) {
             return new Verdict.Stays(List.of());
         }
         Set<List<ConfigHash>> compared = new HashSet<>();
-        for (Iterator<Agent> members = members(fleet).iterator(); members.hasNext(); ) {
+        for (Iterator<Agent> members = members(membersOf).iterator(); members.hasNext(); ) {
             Agent agent = members.next();
-            if (!(render(good.get(), fleet, agent) instanceof RenderResult.Rendered before)
-                    || !(render(bad.get(), fleet, agent)
-                            instanceof RenderResult.Rendered reverted)) {
+            if (!(render(good.get(), agent) instanceof RenderResult.Rendered before)
+                    || !(render(bad.get(), agent) instanceof RenderResult.Rendered reverted)) {
                 continue;
             }
-            if (!(render(commit, fleet, agent) instanceof RenderResult.Rendered later)) {
+            if (!(render(next.get(), agent) instanceof RenderResult.Rendered later)) {
                 return new Verdict.Stays(List.of());
             }
             if (compared.add(List.of(before.hash(), reverted.hash(), later.hash()))) {

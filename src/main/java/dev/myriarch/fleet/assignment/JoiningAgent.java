@@ -3,30 +3,25 @@ package dev.myriarch.fleet.assignment;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.Assignment;
 import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
+import dev.myriarch.fleet.assignment.RevisionChoice.Membership;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
-import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.ConfigHash;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * An agent that joins a fleet. Finds the configuration that {@link FirstConfig} chooses for it.
- * Pure.
+ * An agent in its fleet. Finds its {@link RevisionChoice}, and the configuration that follows from
+ * it when the agent joins. Pure.
  *
- * @param snapshot the evaluated revision
  * @param components what the agent's collector contains, when it is known
  */
 record JoiningAgent(
-        Snapshot snapshot,
-        Fleet fleet,
-        Agent agent,
-        Optional<ComponentSet> components,
-        AssignmentHistory history) {
+        Fleet fleet, Agent agent, Optional<ComponentSet> components, AssignmentHistory history) {
 
     /**
      * @param hash empty when the agent keeps what it has
@@ -43,132 +38,132 @@ record JoiningAgent(
         }
     }
 
-    /** A fleet with the baseline that the agent's configuration comes from. */
-    private record Source(String fleet, FleetHistory history) {}
+    /** For an agent that has been evaluated. */
+    RevisionChoice choice() {
+        Assignment now = agent.assignment();
+        FleetRevisions own = history.of(fleet.name());
+        Optional<FleetRevisions> predecessor = predecessor(own);
+        if (now.desired().isPresent() && now.desired().equals(now.assigned())) {
+            return choice(Membership.CURRENT, own, predecessor);
+        }
+        boolean hasGood =
+                now.desired().isPresent()
+                        && predecessor
+                                .orElse(own)
+                                .good()
+                                .flatMap(history::source)
+                                .filter(good ->
+                                        good.renders(now.desired().get(), agent, components))
+                                .isPresent();
+        return choice(hasGood ? Membership.ON_LAST_GOOD : Membership.BEHIND, own, predecessor);
+    }
 
+    private RevisionChoice choice(
+            Membership membership, FleetRevisions own, Optional<FleetRevisions> predecessor) {
+        Snapshot active = history.evaluated();
+        return RevisionChoice.of(
+                active.revision(), active.joining(fleet), membership, own, predecessor);
+    }
+
+    /** For an agent that has no configuration of this fleet. */
     Offer offer(ConfigHash assigned) {
-        Assignment before = agent.assignment();
-        if (before.desired().equals(Optional.of(assigned))) {
+        if (agent.assignment().desired().equals(Optional.of(assigned))) {
             return Offer.of(assigned);
         }
-        FleetHistory own = history.fleets().getOrDefault(fleet.name(), FleetHistory.NONE);
-        Optional<Source> predecessor =
-                own.current().good().isEmpty() ? predecessor() : Optional.empty();
-        // An agent that was left waiting may be a target of a rollout by now.
-        boolean isWaiting =
-                before.fleet().equals(Optional.of(fleet.name())) && before.assigned().isPresent();
-        boolean isNew =
-                !isWaiting
-                        && before.desired().isEmpty()
-                        && !agent.createdAt().isBefore(history.appliedAt());
-        Optional<Baseline> earlier = predecessor.map(source -> source.history().current());
-        String why =
-                own.current().hasFailure() || earlier.filter(Baseline::hasFailure).isPresent()
-                        ? "the rollout of a change to fleet %s failed or was stopped"
-                                .formatted(fleet.name())
-                        : "the policy of fleet %s has joining: waves".formatted(fleet.name());
-        FirstConfig choice = FirstConfig.choose(snapshot.joining(fleet), isNew, own, earlier);
-        if (choice != FirstConfig.ROLLOUT && history.pinned(fleet.name()).isPresent()) {
-            // An operator has chosen the revision, and the last good one may be the reverted one.
-            return Offer.of(assigned);
-        }
-        Optional<String> renamed =
-                predecessor.map(Source::fleet).filter(name -> history.pinned(name).isPresent());
-        if (renamed.isPresent()) {
-            return Offer.none(
-                    "the agent comes from the pinned fleet %s, so %s"
-                            .formatted(renamed.get(), waits()));
-        }
-        return switch (choice) {
-            case ASSIGNED -> Offer.of(assigned);
-            case ROLLOUT -> Offer.none(why + ", so " + waits());
-            case LAST_GOOD ->
-                    isWaiting
-                            ? Offer.none(why + ", so " + waits())
-                            : lastGood(
-                                    predecessor.orElse(new Source(fleet.name(), own)),
-                                    assigned,
-                                    why);
+        FleetRevisions own = history.of(fleet.name());
+        Optional<FleetRevisions> predecessor = predecessor(own);
+        RevisionChoice choice = choice(arrival(), own, predecessor);
+        return switch (choice.source()) {
+            case ACTIVE, PINNED -> Offer.of(assigned);
+            case LAST_GOOD -> lastGood(predecessor.orElse(own), assigned, choice);
+            case NONE -> waits(choice.why());
         };
     }
 
-    private String waits() {
-        return agent.assignment().desired().isPresent()
-                ? "the agent keeps its configuration until a rollout reaches it"
-                : "the agent has no configuration until a rollout reaches it";
+    private Membership arrival() {
+        Assignment before = agent.assignment();
+        if (before.fleet().equals(Optional.of(fleet.name())) && before.assigned().isPresent()) {
+            return Membership.WAITING;
+        }
+        boolean isNew = !agent.createdAt().isBefore(history.state().get().appliedAt());
+        return isNew && before.desired().isEmpty() ? Membership.NEW : Membership.MOVED;
     }
 
-    private Offer lastGood(Source source, ConfigHash assigned, String why) {
-        Optional<String> good = source.history().current().good();
-        if (good.equals(Optional.of(snapshot.revision()))) {
+    private Offer waits(String why) {
+        return Offer.none(
+                RevisionChoice.none(why).message(agent.assignment().desired().isPresent()));
+    }
+
+    private Offer lastGood(FleetRevisions origin, ConfigHash assigned, RevisionChoice choice) {
+        if (choice.revision().equals(Optional.of(history.evaluated().revision()))) {
             return Offer.of(assigned);
         }
-        Optional<Snapshot> revision = good.flatMap(history::revision);
-        Optional<Fleet> then = revision.flatMap(found -> found.fleet(source.fleet()));
-        if (then.isEmpty()) {
-            return withoutRevision(source.history(), assigned, why);
+        Optional<FleetSource> good =
+                origin.pin()
+                        .map(history::pinned)
+                        .orElseGet(() -> origin.good().flatMap(history::source));
+        if (good.isEmpty()) {
+            return withoutRevision(origin, assigned, choice.why());
         }
-        String name = ShortRevision.of(good.get());
-        return switch (render(revision.get(), then.get(), agent, components)) {
+        String revision = good.get().revision().revision();
+        return switch (good.get().render(agent, components)) {
             case RenderResult.Failed failed ->
-                    Offer.none(
-                            "%s, and the last good revision %s does not render for this agent (%s), so %s"
-                                    .formatted(why, name, failed.summary(), waits()));
+                    waits(
+                            "%s, and the last good revision %s does not render for this agent (%s)"
+                                    .formatted(
+                                            choice.why(),
+                                            ShortRevision.of(revision),
+                                            failed.summary()));
+            case RenderResult.Rendered rendered when rendered.hash().equals(assigned) ->
+                    Offer.of(assigned);
             case RenderResult.Rendered rendered ->
-                    rendered.hash().equals(assigned)
-                            ? Offer.of(assigned)
-                            : new Offer(
-                                    Optional.of(rendered.hash()),
-                                    Optional.of(
-                                            RenderedConfig.of(rendered, then.get(), good.get())),
-                                    "%s, so the agent gets the last good revision %s until a rollout reaches it"
-                                            .formatted(why, name));
+                    new Offer(
+                            Optional.of(rendered.hash()),
+                            Optional.of(RenderedConfig.of(rendered, good.get().fleet(), revision)),
+                            choice.message(true));
         };
     }
 
     /** Without files, as after an upgrade, the rollout still knows what equal agents ran. */
-    private Offer withoutRevision(FleetHistory source, ConfigHash assigned, String why) {
+    private Offer withoutRevision(FleetRevisions origin, ConfigHash assigned, String why) {
+        String reason =
+                why + ", so the agent gets what its fleet ran before until a rollout reaches it";
         return Stream.concat(
-                        source.current().stop().map(Baseline.Stop::rollout).stream(),
-                        source.outcomes().stream()
-                                .filter(Baseline.Outcome::live)
-                                .map(Baseline.Outcome::rollout))
-                .flatMap(rollout -> history.replacedBy(rollout, assigned).stream())
+                        origin.stopped().stream(), origin.sinceGood().reversed().stream().limit(1))
+                .flatMap(entry -> entry.rollout().stream())
+                .flatMap(rollout ->
+                        Stream.ofNullable(history.replaced().apply(rollout).get(assigned)))
                 .findFirst()
-                .map(hash ->
-                        new Offer(
-                                Optional.of(hash),
-                                Optional.empty(),
-                                why
-                                        + ", so the agent gets what its fleet ran before until a rollout reaches it"))
-                .orElseGet(() ->
-                        Offer.none(why + ", and the fleet has no good revision, so " + waits()));
+                .map(hash -> new Offer(Optional.of(hash), Optional.empty(), reason))
+                .orElseGet(() -> waits(why + ", and the fleet has no good revision"));
     }
 
-    private Optional<Source> predecessor() {
-        return history.fleets().entrySet().stream()
-                .filter(entry -> snapshot.fleet(entry.getKey()).isEmpty())
-                .sorted(Map.Entry.comparingByKey())
-                .map(entry -> new Source(entry.getKey(), entry.getValue()))
+    /** The deleted fleet whose pin the agent is under, or whose place a new fleet takes. */
+    private Optional<FleetRevisions> predecessor(FleetRevisions own) {
+        Predicate<String> isDeleted = name -> history.evaluated().fleet(name).isEmpty();
+        Optional<FleetRevisions> pinned =
+                agent.assignment()
+                        .desiredFleet()
+                        .filter(isDeleted)
+                        .map(history::of)
+                        .filter(each -> each.pin().isPresent());
+        if (pinned.isPresent() || own.good().isPresent()) {
+            return pinned;
+        }
+        return history.state().get().fleets().keySet().stream()
+                .filter(isDeleted)
+                .sorted()
+                .map(history::of)
                 .filter(this::selected)
                 .findFirst();
     }
 
-    private boolean selected(Source deleted) {
-        Baseline baseline = deleted.history().current();
-        return baseline.good()
-                .flatMap(history::revision)
-                .or(() -> baseline.stop().map(Baseline.Stop::revision).flatMap(history::revision))
-                .filter(then ->
-                        FleetMatcher.match(then.fleets(), AgentFacts.of(then, agent).view())
-                                        instanceof FleetMatcher.Match.Member(Fleet member)
-                                && member.name().equals(deleted.fleet()))
+    private boolean selected(FleetRevisions deleted) {
+        return deleted.pin()
+                .flatMap(history::pinned)
+                .or(() -> deleted.good().flatMap(history::source))
+                .or(() -> deleted.stopped().flatMap(history::source))
+                .filter(then -> then.selects(agent))
                 .isPresent();
-    }
-
-    /** With the inventory of that revision. */
-    static RenderResult render(
-            Snapshot revision, Fleet fleet, Agent agent, Optional<ComponentSet> components) {
-        return revision.render(fleet, AgentFacts.of(revision, agent).context(components));
     }
 }

@@ -11,9 +11,16 @@ import java.util.UUID;
  *
  * @param id also that of the rollout that the revert starts
  * @param revision what the fleet is pinned to
+ * @param declaredAs the fleet's name in that revision
  */
 public record Pin(
-        UUID id, String fleet, State state, String revision, Reverted reverted, Request request) {
+        UUID id,
+        String fleet,
+        State state,
+        String revision,
+        String declaredAs,
+        Reverted reverted,
+        Request request) {
 
     /** The leader moves a pin from each requested state to the one after it. */
     public enum State {
@@ -37,12 +44,17 @@ public record Pin(
      * The change that the revert undid.
      *
      * @param revision the active one at the time of the revert
+     * @param declaredAs the fleet's name in that revision
      * @param gitRange its commits as {@code A..B}; empty for a directory
      * @param checked the latest revision that was checked for the change
      * @param remaining some of the reverted settings that {@code checked} still has
      */
     public record Reverted(
-            String revision, String gitRange, String checked, List<String> remaining) {
+            String revision,
+            String declaredAs,
+            String gitRange,
+            String checked,
+            List<String> remaining) {
         public Reverted {
             remaining = List.copyOf(remaining);
         }
@@ -60,7 +72,19 @@ public record Pin(
     }
 
     public Pin with(State next) {
-        return new Pin(id, fleet, next, revision, reverted, request);
+        return new Pin(id, fleet, next, revision, declaredAs, reverted, request);
+    }
+
+    /** The new fleet may have other agents, so its revert is not expedited. */
+    Pin inheritedBy(String name, UUID newId) {
+        return new Pin(
+                newId,
+                name,
+                State.REQUESTED,
+                revision,
+                declaredAs,
+                reverted,
+                new Request(request.by(), request.reason(), false, request.at()));
     }
 
     /** The same after a commit that still has these reverted settings. */
@@ -70,7 +94,13 @@ public record Pin(
                 fleet,
                 state,
                 revision,
-                new Reverted(reverted.revision(), reverted.gitRange(), commit, remaining),
+                declaredAs,
+                new Reverted(
+                        reverted.revision(),
+                        reverted.declaredAs(),
+                        reverted.gitRange(),
+                        commit,
+                        remaining),
                 request);
     }
 }

@@ -2,7 +2,6 @@ package dev.myriarch.fleet.assignment;
 
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
-import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -23,38 +22,37 @@ public final class StoppedChanges {
 
     private final AgentStore agents;
     private final ComponentSets components;
-    private final Baselines baselines;
+    private final RevisionCache revisions;
 
     /** The planner asks about the same agents until Git changes. */
     private final Map<Question, Boolean> answers = new ConcurrentHashMap<>();
 
-    private record Question(String fleet, String stopped, Optional<String> good, ConfigHash hash) {}
+    private record Question(
+            FleetRevisions.Entry stopped, Optional<FleetRevisions.Entry> good, ConfigHash hash) {}
 
-    public StoppedChanges(AgentStore agents, Baselines baselines) {
+    public StoppedChanges(AgentStore agents, RevisionCache revisions) {
         this.agents = agents;
         this.components = new ComponentSets(agents);
-        this.baselines = baselines;
+        this.revisions = revisions;
     }
 
     /**
      * @param assigned what {@code evaluated} renders for agents of the fleet
      */
     public Set<AgentId> among(Snapshot evaluated, String fleet, Map<AgentId, ConfigHash> assigned) {
-        return assigned.isEmpty() || baselines.pins().current().holding(fleet).isPresent()
-                ? Set.of()
-                : among(baselines.before(evaluated), fleet, assigned);
+        return assigned.isEmpty() ? Set.of() : among(revisions.before(evaluated), fleet, assigned);
     }
 
     Set<AgentId> among(AssignmentHistory history, String fleet, Map<AgentId, ConfigHash> assigned) {
-        Baseline baseline = history.fleets().getOrDefault(fleet, FleetHistory.NONE).current();
-        if (baseline.stop().isEmpty()) {
+        FleetRevisions own = history.of(fleet);
+        Optional<FleetRevisions.Entry> stopped = own.stopped();
+        if (stopped.isEmpty()) {
             return Set.of();
         }
-        String stopped = baseline.stop().get().revision();
         Set<AgentId> found = new HashSet<>();
         Map<AgentId, Question> open = new HashMap<>();
         assigned.forEach((agent, hash) -> {
-            Question question = new Question(fleet, stopped, baseline.good(), hash);
+            Question question = new Question(stopped.get(), own.good(), hash);
             Boolean known = answers.get(question);
             if (known == null) {
                 open.put(agent, question);
@@ -86,16 +84,9 @@ public final class StoppedChanges {
     }
 
     private boolean renders(
-            AssignmentHistory history, String revision, Question question, Agent agent) {
-        return history.revision(revision)
-                .flatMap(then ->
-                        then.fleet(question.fleet())
-                                .map(fleet ->
-                                        JoiningAgent.render(
-                                                then, fleet, agent, components.of(agent))))
-                .filter(result ->
-                        result instanceof RenderResult.Rendered rendered
-                                && rendered.hash().equals(question.hash()))
+            AssignmentHistory history, FleetRevisions.Entry entry, Question question, Agent agent) {
+        return history.source(entry)
+                .filter(then -> then.renders(question.hash(), agent, components.of(agent)))
                 .isPresent();
     }
 }

@@ -6,8 +6,6 @@ import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
-import dev.myriarch.fleet.gitops.model.Fleet;
-import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.IssueCode;
@@ -60,8 +58,7 @@ public final class VersionFit {
      * @param components of the other release, if they are known
      */
     public Fit check(
-            Snapshot snapshot,
-            Fleet fleet,
+            FleetSource source,
             List<AgentId> members,
             String version,
             Optional<ComponentSet> components) {
@@ -76,7 +73,7 @@ public final class VersionFit {
                                     .assigned()
                                     .map(hash -> new Group(hash, agent.description().version()));
                     if (group.filter(known::add).isPresent()) {
-                        check(snapshot, fleet, agent, new Target(version, components), found);
+                        check(source, agent, new Target(version, components), found);
                     }
                 });
         return new Fit(
@@ -85,11 +82,10 @@ public final class VersionFit {
                 List.copyOf(found.unchecked()));
     }
 
-    private static void check(
-            Snapshot snapshot, Fleet fleet, Agent agent, Target target, Found found) {
+    private static void check(FleetSource source, Agent agent, Target target, Found found) {
         String version = target.version();
         // Without its components, so that one that both releases lack counts against the new one.
-        AgentContext now = AgentFacts.of(snapshot, agent).context(Optional.empty());
+        AgentContext now = source.context(agent, Optional.empty());
         Map<String, String> attributes = new HashMap<>(now.attributes());
         attributes.put(VERSION, version);
         AgentContext then =
@@ -99,8 +95,8 @@ public final class VersionFit {
                         now.parameters(),
                         target.components(),
                         Optional.of(version));
-        RenderResult before = snapshot.render(fleet, now);
-        RenderResult after = snapshot.render(fleet, then);
+        RenderResult before = source.revision().render(source.fleet(), now);
+        RenderResult after = source.revision().render(source.fleet(), then);
         if (after instanceof RenderResult.Rendered rendered) {
             found.unchecked().addAll(rendered.unchecked());
         }

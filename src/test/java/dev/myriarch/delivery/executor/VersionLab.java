@@ -2,7 +2,6 @@ package dev.myriarch.delivery.executor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.revert.PinnedRevisions;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
@@ -40,12 +39,10 @@ import dev.myriarch.distribution.artifact.pg.RelayStorePg;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentService;
-import dev.myriarch.fleet.assignment.Baselines;
-import dev.myriarch.fleet.assignment.Pins;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.VersionFit;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
-import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
-import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.gitops.model.AffectedAgents;
@@ -111,10 +108,7 @@ public final class VersionLab implements AutoCloseable {
                             agents,
                             new AssignmentStorePg(test.database()),
                             new RenderedConfigStorePg(test.database()),
-                            new Baselines(
-                                    new BaselineStorePg(test.database()),
-                                    new Pins(new PinStorePg(test.database(), AuditLogPg::new)),
-                                    clock)),
+                            TestRevisions.cache(test.database(), clock)),
                     targets::version,
                     bus,
                     clock,
@@ -232,15 +226,9 @@ public final class VersionLab implements AutoCloseable {
                                         AuditLogPg::new,
                                         transaction -> new KeyValueStorePg(transaction, clock)),
                                 rollouts(),
-                                (_, _, _) -> Optional.empty(),
+                                (_, _, _) -> Value.emptyMapping(),
                                 (_, _, _) -> Set.of(),
-                                new PinnedRevisions(
-                                        new Baselines(
-                                                new BaselineStorePg(database()),
-                                                new Pins(
-                                                        new PinStorePg(
-                                                                database(), AuditLogPg::new)),
-                                                clock)),
+                                TestRevisions.cache(database(), clock),
                                 (_, _, _) -> List.of(),
                                 new Canaries(
                                         new FlowStorePg(database()),
@@ -282,8 +270,7 @@ public final class VersionLab implements AutoCloseable {
         VersionFit.Fit found =
                 new VersionFit(agents)
                         .check(
-                                current,
-                                fleet,
+                                new FleetSource(current, fleet),
                                 members,
                                 VersionRef.parse(version).version(),
                                 Optional.empty());

@@ -15,11 +15,8 @@ import dev.myriarch.delivery.opamp.wire.Peer;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.agent.pg.UpdaterLinkStorePg;
 import dev.myriarch.fleet.assignment.AssignmentService;
-import dev.myriarch.fleet.assignment.Baselines;
-import dev.myriarch.fleet.assignment.Pins;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
-import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
-import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
@@ -91,10 +88,7 @@ public final class FleetHarness implements AutoCloseable {
                                 reads,
                                 new AssignmentStorePg(grouped),
                                 rendered,
-                                new Baselines(
-                                        new BaselineStorePg(grouped),
-                                        new Pins(new PinStorePg(grouped, AuditLogPg::new)),
-                                        clock)),
+                                TestRevisions.cache(grouped, clock)),
                         _ -> Optional.empty(),
                         bus,
                         clock,

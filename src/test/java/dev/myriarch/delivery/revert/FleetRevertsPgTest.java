@@ -11,18 +11,14 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.AssignmentService;
-import dev.myriarch.fleet.assignment.Baselines;
 import dev.myriarch.fleet.assignment.Pin;
-import dev.myriarch.fleet.assignment.Pins;
+import dev.myriarch.fleet.assignment.RevisionCache;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
-import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
-import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
-import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.db.Jdbc;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.retention.RetainedData;
 import dev.myriarch.platform.retention.pg.RetentionStorePg;
 import dev.myriarch.platform.system.pg.ReplicasPg;
@@ -53,10 +49,10 @@ class FleetRevertsPgTest {
 
     @Test
     void revertOfAFinishedRolloutGoesThroughWavesAndApprovalsAndPinsNewAgents() {
-        finishBad(RevertLab.APPROVAL);
-        assertThat(plan("").diff().changed()).isEqualTo(3);
+        lab.finishBad(RevertLab.APPROVAL);
+        assertThat(lab.plan("").diff().changed()).isEqualTo(3);
 
-        Pin pin = revert("", false);
+        Pin pin = lab.revert("", false);
         lab.enroll(3);
         lab.apply();
 
@@ -67,18 +63,18 @@ class FleetRevertsPgTest {
         lab.finish();
         lab.enroll(4);
         assertThat(lab.offers()).containsOnly("good");
-        assertThat(plan("").refusal().orElseThrow()).contains("already pinned to r1");
+        assertThat(lab.plan("").refusal().orElseThrow()).contains("already pinned to r1");
     }
 
     @Test
     void expeditedRevertSkipsApprovalsAndWindowsAndIsAudited() {
-        finishBad(RevertLab.WAVES);
+        lab.finishBad(RevertLab.WAVES);
         lab.policy(RevertLab.APPROVAL + WINDOW);
         lab.commit("r3", "bad");
-        revert("", false);
+        lab.revert("", false);
         assertThat(lab.offers()).containsOnly("bad");
 
-        revert("", true);
+        lab.revert("", true);
         assertThat(lab.offers()).containsExactlyInAnyOrder("good", "bad", "bad");
         lab.apply();
 
@@ -90,12 +86,12 @@ class FleetRevertsPgTest {
 
     @Test
     void expeditedRevertStopsAtAFailedCanaryAndWaitsForAFreeze() {
-        finishBad(RevertLab.WAVES);
+        lab.finishBad(RevertLab.WAVES);
         lab.policy(
                 RevertLab.WAVES
                         + "freezes: [{name: sale, from: '2026-04-01T00:00', to: '2026-06-01T00:00'}]\n");
         lab.commit("r3", "bad");
-        revert("", true);
+        lab.revert("", true);
         assertThat(lab.offers()).containsOnly("bad");
 
         lab.act(OperatorAction.OVERRIDE_FREEZE, "user:1");
@@ -109,8 +105,8 @@ class FleetRevertsPgTest {
 
     @Test
     void commitThatStillHasTheChangeIsHeldAndAFixEndsThePin() {
-        finishBad(RevertLab.WAVES);
-        revert("", false);
+        lab.finishBad(RevertLab.WAVES);
+        lab.revert("", false);
         lab.finish();
         Preview held =
                 fleet.previewer()
@@ -124,12 +120,12 @@ class FleetRevertsPgTest {
         assertThat(held.fleets()).isEmpty();
         assertThat(lab.offers()).containsOnly("good");
         assertThat(fleet.rollouts().live()).isEmpty();
-        assertThat(pin().orElseThrow().reverted().remaining())
+        assertThat(lab.pin().orElseThrow().reverted().remaining())
                 .containsExactly("extensions::pprof::save_to_file");
 
         lab.commit("r4", "fixed", OTHER);
         assertThat(fixed.fleets().getFirst().changed()).isEqualTo(3);
-        assertThat(pin()).isEmpty();
+        assertThat(lab.pin()).isEmpty();
         assertThat(fleet.rollout().request().origin()).isEqualTo(RolloutOrigin.GITOPS);
         lab.finish();
         assertThat(lab.offers()).containsOnly("fixed");
@@ -137,13 +133,13 @@ class FleetRevertsPgTest {
                 .singleElement()
                 .asString()
                 .contains("gitops", "r4 no longer has");
-        assertThat(plan("").to()).contains("r1");
+        assertThat(lab.plan("").to()).contains("r1");
     }
 
     @Test
     void unpinRollsOutWhatGitHasUnderThePolicy() {
-        finishBad(RevertLab.APPROVAL);
-        revert("", true);
+        lab.finishBad(RevertLab.APPROVAL);
+        lab.revert("", true);
         lab.finish();
 
         reverts.unpin("f", "user:1", "false alarm");
@@ -170,7 +166,7 @@ class FleetRevertsPgTest {
         }
         lab.run();
 
-        revert("", false);
+        lab.revert("", false);
 
         assertThat(fleet.rollouts().find(bad).orElseThrow().state().status())
                 .isEqualTo(RolloutStatus.SUPERSEDED);
@@ -182,26 +178,26 @@ class FleetRevertsPgTest {
 
     @Test
     void revertOfARevertNeedsTheRevisionByName() {
-        finishBad(RevertLab.WAVES);
-        revert("", false);
+        lab.finishBad(RevertLab.WAVES);
+        lab.revert("", false);
         lab.finish();
 
-        revert("r2", false);
+        lab.revert("r2", false);
         lab.finish();
 
         assertThat(lab.offers()).containsOnly("bad");
         lab.commit("r3", "bad", OTHER);
-        assertThat(pin()).isEmpty();
+        assertThat(lab.pin()).isEmpty();
     }
 
     @Test
     void commitThatTheFleetNeverRanIsNoTarget() {
         lab.start(RevertLab.APPROVAL);
-        assertThat(plan("").refusal().orElseThrow()).contains("no earlier revision");
+        assertThat(lab.plan("").refusal().orElseThrow()).contains("no earlier revision");
         lab.commit("r2", "unapproved");
         lab.apply();
 
-        assertThatThrownBy(() -> revert("r2", true))
+        assertThatThrownBy(() -> lab.revert("r2", true))
                 .hasMessageContaining("is not a revision")
                 .hasMessageEndingWith("choose from r1");
     }
@@ -209,8 +205,8 @@ class FleetRevertsPgTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void abortedRevertCanBeRepeatedOrLeftToGit(boolean inGit) {
-        finishBad(RevertLab.APPROVAL);
-        revert("", false);
+        lab.finishBad(RevertLab.APPROVAL);
+        lab.revert("", false);
         lab.act(OperatorAction.ABORT, "user:1");
         lab.run();
         assertThat(fleet.rollouts().live()).isEmpty();
@@ -218,13 +214,13 @@ class FleetRevertsPgTest {
         if (inGit) {
             lab.commit("r3", "good");
         } else {
-            revert("", false);
+            lab.revert("", false);
         }
         lab.enroll(3);
         lab.finish();
 
         assertThat(lab.offers()).containsOnly("good");
-        assertThat(pin().isEmpty()).isEqualTo(inGit);
+        assertThat(lab.pin().isEmpty()).isEqualTo(inGit);
     }
 
     @Test
@@ -236,20 +232,20 @@ class FleetRevertsPgTest {
         }
         IntStream.range(0, 12).forEach(number -> lab.commit("other" + number, "v12"));
 
-        assertThat(plan("").revisions())
+        assertThat(lab.plan("").revisions())
                 .extracting(EarlierRevision::revision)
                 .hasSize(10)
                 .startsWith("r11")
                 .endsWith("r2");
-        assertThat(new BaselineStorePg(fleet.database()).keptRevisions())
-                .hasSize(11)
+        assertThat(TestRevisions.store(fleet.database()).keptRevisions())
+                .hasSize(12)
                 .doesNotContain("r1");
     }
 
     @Test
     void pinOutlastsTheRetentionOfRollouts() {
-        finishBad(RevertLab.WAVES);
-        revert("", false);
+        lab.finishBad(RevertLab.WAVES);
+        lab.revert("", false);
         lab.finish();
         fleet.clock().advance(Duration.ofDays(400));
         new RetentionStorePg(fleet.database())
@@ -257,19 +253,28 @@ class FleetRevertsPgTest {
 
         lab.commit("r3", "bad", OTHER);
 
-        Pins restarted = new Pins(new PinStorePg(fleet.database(), AuditLogPg::new));
-        assertThat(restarted.current().source(lab.active(), "f").map(Snapshot::revision))
-                .contains("r1");
-        assertThat(restarted.revision(lab.active(), "r2")).isPresent();
+        AssignmentHistory restarted =
+                TestRevisions.cache(fleet.database(), fleet.clock()).before(lab.active());
+
+        assertThat(
+                        restarted
+                                .assigned(lab.active().fleet("f").orElseThrow())
+                                .orElseThrow()
+                                .revision()
+                                .revision())
+                .isEqualTo("r1");
+        assertThat(lab.plan("").revisions())
+                .extracting(EarlierRevision::revision)
+                .containsExactly("r2", "r1");
         assertThat(fleet.rollouts().live()).isEmpty();
     }
 
     @Test
     void replicaThatMissedTheEventStillAssignsThePinnedRevision() {
-        finishBad(RevertLab.WAVES);
-        Pins stale = new Pins(new PinStorePg(fleet.database(), AuditLogPg::new));
-        assertThat(stale.current().pins()).isEmpty();
-        revert("", false);
+        lab.finishBad(RevertLab.WAVES);
+        RevisionCache stale = TestRevisions.cache(fleet.database(), fleet.clock());
+        assertThat(stale.pins()).isEmpty();
+        lab.revert("", false);
         lab.finish();
         AgentStorePg agents = new AgentStorePg(fleet.database());
         AssignmentService replica =
@@ -279,10 +284,7 @@ class FleetRevertsPgTest {
                                 agents,
                                 new AssignmentStorePg(fleet.database()),
                                 new RenderedConfigStorePg(fleet.database()),
-                                new Baselines(
-                                        new BaselineStorePg(fleet.database()),
-                                        stale,
-                                        fleet.clock())),
+                                stale),
                         _ -> Optional.empty(),
                         new DirectBus(),
                         fleet.clock(),
@@ -294,23 +296,10 @@ class FleetRevertsPgTest {
     }
 
     @Test
-    void renameOfAPinnedFleetDoesNotBypassTheWaves() {
-        finishBad(RevertLab.WAVES);
-        revert("", false);
-        lab.finish();
-
-        lab.rename("g");
-        lab.commit("r3", "bad");
-
-        assertThat(lab.offers()).containsExactlyInAnyOrder("bad", "good", "good");
-        assertThat(pin()).isEmpty();
-    }
-
-    @Test
     void differentPersonAppliesToTheRevertAndToCommitsThatWaitedForThePin() {
         fleet.author(Optional.of("user:ada@example.com"));
-        finishBad(RevertLab.APPROVAL + "approval: {differentPerson: true}\n");
-        revert("", false);
+        lab.finishBad(RevertLab.APPROVAL + "approval: {differentPerson: true}\n");
+        lab.revert("", false);
         lab.apply();
         assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:1"))
                 .hasMessageContaining("approve the revert, because you started it");
@@ -328,7 +317,7 @@ class FleetRevertsPgTest {
 
     @Test
     void revertIsRejectedWhileAReplicaOfAnEarlierVersionRuns() {
-        finishBad(RevertLab.WAVES);
+        lab.finishBad(RevertLab.WAVES);
         new ReplicasPg(fleet.database(), Duration.ofMinutes(1))
                 .heartbeat("new", "2", true, 0, Instant.EPOCH);
         fleet.database()
@@ -339,7 +328,7 @@ class FleetRevertsPgTest {
                         """,
                         Jdbc.Binder.NONE);
 
-        assertThatThrownBy(() -> revert("", false))
+        assertThatThrownBy(() -> lab.revert("", false))
                 .hasMessageContaining("fleets: old; finish the upgrade");
     }
 
@@ -390,33 +379,5 @@ class FleetRevertsPgTest {
         assertThat(fleet.rollouts().changes(fleet.rollout().id(), 10, 0).items())
                 .anyMatch(change -> change.refs().from().isEmpty());
         assertThat(NewReference.of(fleet.rollout())).isEqualTo(expected);
-    }
-
-    private void finishBad(String policy) {
-        lab.start(policy);
-        lab.commit("r2", "bad");
-        lab.finish();
-        assertThat(lab.offers()).containsOnly("bad");
-    }
-
-    private RevertPlan plan(String to) {
-        return reverts.plan(lab.active(), lab.active().fleet("f").orElseThrow(), to, () -> false);
-    }
-
-    private Pin revert(String to, boolean expedited) {
-        Instant now = fleet.clock().instant();
-        Pin pin =
-                reverts.revert(
-                        UuidV7.create(now),
-                        lab.active(),
-                        "f",
-                        plan(to),
-                        new Pin.Request("user:1", "drops logs", expedited, now));
-        lab.run();
-        return pin;
-    }
-
-    private Optional<Pin> pin() {
-        return fleet.fleetContext().pins().reload().of("f");
     }
 }

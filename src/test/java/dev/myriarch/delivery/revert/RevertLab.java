@@ -11,13 +11,18 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
+import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
+import dev.myriarch.fleet.assignment.pg.RevisionStorePg;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.TestRepository;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +41,7 @@ final class RevertLab implements AutoCloseable {
     private final List<Integer> enrolled = new ArrayList<>();
     private String policy = WAVES;
     private String name = "f";
+    private String selector = "{}";
 
     FleetInDatabase fleet() {
         return fleet;
@@ -53,6 +59,10 @@ final class RevertLab implements AutoCloseable {
         policy = next;
     }
 
+    void select(String next) {
+        selector = next;
+    }
+
     void rename(String next) {
         name = next;
     }
@@ -62,8 +72,12 @@ final class RevertLab implements AutoCloseable {
     }
 
     void commit(String revision, String mark, String more) {
+        commit(revision, repository(mark, more));
+    }
+
+    void commit(String revision, TestRepository repository) {
         fleet.clock().advance(Duration.ofSeconds(1));
-        fleet.activate(revision, repository(mark, more));
+        fleet.activate(revision, repository);
         run();
     }
 
@@ -78,7 +92,7 @@ final class RevertLab implements AutoCloseable {
                         TestRepository.MINIMAL_CONFIG
                                 + "extensions: {pprof: {save_to_file: \"<%s>[[ index .agent.attributes `host.name` ]]\", %s}}\n"
                                         .formatted(mark, more))
-                .object("Fleet", name, "selector: {}\nblueprint: b");
+                .object("Fleet", name, "selector: %s\nblueprint: b".formatted(selector));
     }
 
     void enroll(int number) {
@@ -105,6 +119,15 @@ final class RevertLab implements AutoCloseable {
         for (int round = 0; round < 3; round++) {
             fleet.clock().advance(Duration.ofSeconds(1));
             fleet.run();
+            assertThat(
+                            fleet.database()
+                                    .list(
+                                            "SELECT id FROM rollouts WHERE "
+                                                    + RevisionStorePg.UNRECORDED,
+                                            Jdbc.Binder.NONE,
+                                            row -> row.uuid("id")))
+                    .as("rollouts that their decision did not record")
+                    .isEmpty();
         }
     }
 
@@ -140,6 +163,36 @@ final class RevertLab implements AutoCloseable {
                         action, new Person(by, Optional.of(by + "@example.com")), "test");
         assertThat(fleet.replica().act(fleet.rollout().id(), request, ActionPrecondition.NONE))
                 .isNotNull();
+    }
+
+    void finishBad(String policy) {
+        start(policy);
+        commit("r2", "bad");
+        finish();
+        assertThat(offers()).containsOnly("bad");
+    }
+
+    RevertPlan plan(String to) {
+        return new FleetReverts(fleet.fleetContext())
+                .plan(active(), active().fleet(name).orElseThrow(), to, () -> false);
+    }
+
+    Pin revert(String to, boolean expedited) {
+        Instant now = fleet.clock().instant();
+        Pin pin =
+                new FleetReverts(fleet.fleetContext())
+                        .revert(
+                                UuidV7.create(now),
+                                active(),
+                                name,
+                                plan(to),
+                                new Pin.Request("user:1", "drops logs", expedited, now));
+        run();
+        return pin;
+    }
+
+    Optional<Pin> pin() {
+        return fleet.fleetContext().pin(name);
     }
 
     RolloutStatus status() {

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.preview.Previewer;
 import dev.myriarch.delivery.revert.FleetContext;
-import dev.myriarch.delivery.revert.PinReconciler;
-import dev.myriarch.delivery.revert.PinnedRevisions;
+import dev.myriarch.delivery.revert.RevisionReconciler;
 import dev.myriarch.delivery.revert.pg.RevertStorePg;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
@@ -29,15 +28,13 @@ import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
 import dev.myriarch.fleet.assignment.AssignmentService;
-import dev.myriarch.fleet.assignment.BaselineKeeper;
-import dev.myriarch.fleet.assignment.Baselines;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.KnownRejections;
-import dev.myriarch.fleet.assignment.Pins;
+import dev.myriarch.fleet.assignment.RevisionCache;
+import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.assignment.StoppedChanges;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
-import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
-import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.gitops.model.AffectedAgents;
@@ -87,11 +84,7 @@ public final class FleetInDatabase implements AutoCloseable {
     private final ActiveSnapshot snapshot = new ActiveSnapshot(gitops, "https://myriarch.test");
     private final VersionTargets targets =
             new VersionTargets(new VersionSelectionStorePg(test.database()));
-    private final Baselines baselines =
-            new Baselines(
-                    new BaselineStorePg(test.database()),
-                    new Pins(new PinStorePg(test.database(), AuditLogPg::new)),
-                    clock);
+    private final RevisionCache revisions = TestRevisions.cache(test.database(), clock);
     private final AssignmentService assignment =
             new AssignmentService(
                     snapshot,
@@ -99,7 +92,7 @@ public final class FleetInDatabase implements AutoCloseable {
                             agents,
                             new AssignmentStorePg(test.database()),
                             new RenderedConfigStorePg(test.database()),
-                            baselines),
+                            revisions),
                     targets::version,
                     bus,
                     clock,
@@ -116,7 +109,7 @@ public final class FleetInDatabase implements AutoCloseable {
      */
     public FleetInDatabase(String policy) {
         this.policy = policy;
-        var _ = baselines.follow(bus);
+        var _ = revisions.follow(bus);
     }
 
     @Override
@@ -141,14 +134,10 @@ public final class FleetInDatabase implements AutoCloseable {
                                 transaction -> new KeyValueStorePg(transaction, clock)),
                         rollouts(),
                         new CommitAuthorsPg(database, AuthorAliases.NONE),
-                        new StoppedChanges(agents, baselines)::among,
-                        new PinnedRevisions(
-                                database.equals(database())
-                                        ? baselines
-                                        : new Baselines(
-                                                new BaselineStorePg(database),
-                                                new Pins(new PinStorePg(database, AuditLogPg::new)),
-                                                clock)),
+                        new StoppedChanges(agents, revisions)::among,
+                        database.equals(database())
+                                ? revisions
+                                : TestRevisions.cache(database, clock),
                         new KnownRejections(agents, new RenderedConfigStorePg(database))::of,
                         new Canaries(
                                 new FlowStorePg(database),
@@ -237,7 +226,7 @@ public final class FleetInDatabase implements AutoCloseable {
         AssignmentStorePg assignments = new AssignmentStorePg(database());
         return new Previewer(
                 snapshot::current,
-                new AssignmentDryRun(agents, assignments, baselines, targets::version),
+                new AssignmentDryRun(agents, assignments, revisions, targets::version),
                 new Previewer.Rollouts(
                         new RolloutViewsPg(database()),
                         rollouts(),
@@ -254,8 +243,8 @@ public final class FleetInDatabase implements AutoCloseable {
     /** For reverts and restarts. */
     public FleetContext fleetContext() {
         return new FleetContext(
-                baselines.pins(),
-                new FleetRenderer(agents, baselines.pins()),
+                revisions,
+                new FleetRenderer(agents, revisions),
                 new RevertStorePg(database()),
                 rollouts(),
                 new RequestedRollouts(runner, new RolloutViewsPg(database()), clock),
@@ -355,8 +344,9 @@ public final class FleetInDatabase implements AutoCloseable {
     public void run() {
         snapshot.current()
                 .ifPresent(active -> {
-                    assertThat(new BaselineKeeper(baselines).update(active)).isTrue();
-                    new PinReconciler(fleetContext(), assignment::reassign).reconcile(active);
+                    var reconciler = new RevisionReconciler(fleetContext(), assignment::reassign);
+                    assertThat(reconciler.record(active)).isTrue();
+                    reconciler.reconcilePins(active);
                 });
         runner.plan();
         runner.tick();
@@ -376,6 +366,10 @@ public final class FleetInDatabase implements AutoCloseable {
         AgentReports.online(agents, id(number), "replica", "websocket", "127.0.0.1", NOW);
         assignment.assign(agents.find(id(number)).orElseThrow());
         healthy(number);
+    }
+
+    public RevisionChoice choice(int number) {
+        return assignment.choice(agents.find(id(number)).orElseThrow()).orElseThrow();
     }
 
     public void disconnect(int number) {

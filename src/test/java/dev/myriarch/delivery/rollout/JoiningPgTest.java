@@ -9,14 +9,10 @@ import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentService;
-import dev.myriarch.fleet.assignment.Baselines;
-import dev.myriarch.fleet.assignment.Pins;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
-import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
-import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.lib.db.Jdbc;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.retention.RetainedData;
@@ -92,15 +88,16 @@ class JoiningPgTest {
 
         assertThat(offers(3, 22)).containsExactly("good-host-3", "good-host-22");
         assertThat(watched.takeStatements())
-                .as("baselines and files, once for all agents")
-                .hasSize(2);
+                .as("status, revisions and files, once for all agents")
+                .filteredOn(sql -> !sql.contains("fleet_pins"))
+                .hasSize(3);
         assertThat(fleet.rollouts().live()).isEmpty();
         assertThat(
                         fleet.previewer()
                                 .of(repository("f", "bad").snapshot("r5"), _ -> Optional.empty())
                                 .fleets())
                 .isEmpty();
-        assertThat(new BaselineStorePg(fleet.database()).keptRevisions())
+        assertThat(TestRevisions.store(fleet.database()).keptRevisions())
                 .containsExactlyInAnyOrder("r1", "r2", "r4");
     }
 
@@ -115,9 +112,9 @@ class JoiningPgTest {
         enroll(5);
 
         assertThat(offers(3, 4, 5)).containsExactly("fixed-host-3", "fixed-host-4", "fixed-host-5");
-        assertThat(new BaselineStorePg(fleet.database()).keptRevisions())
+        assertThat(TestRevisions.store(fleet.database()).keptRevisions())
                 .as("r1 stays for a revert")
-                .containsExactlyInAnyOrder("r1", "r3");
+                .containsExactlyInAnyOrder("r1", "r2", "r3");
     }
 
     @Test
@@ -184,7 +181,7 @@ class JoiningPgTest {
     void upgradedDatabaseGivesWhatEqualAgentsWereRolledBackTo() {
         suffix = "";
         rollBack();
-        forgetBaselines();
+        forgetRevisions();
         commit("r3", repository("f", "bad"));
         enroll(replica(new WatchedDatabase(fleet.database())), 3);
         run();
@@ -196,7 +193,7 @@ class JoiningPgTest {
     @Test
     void upgradedDatabaseWithholdsChangeWhenNothingGoodIsKnownForTheHost() {
         rollBack();
-        forgetBaselines();
+        forgetRevisions();
         commit("r3", repository("f", "bad"));
         enroll(replica(new WatchedDatabase(fleet.database())), 3);
         run();
@@ -215,7 +212,7 @@ class JoiningPgTest {
             commit(mark, repository("f", mark));
             finish();
         }
-        forgetBaselines();
+        forgetRevisions();
         commit("r5", repository("f", "next"));
         enroll(replica(new WatchedDatabase(fleet.database())), 3);
 
@@ -227,7 +224,7 @@ class JoiningPgTest {
         rollBack();
         commit("r3", repository("f", "good"));
         IntStream.range(0, 3).forEach(this::delete);
-        forgetBaselines();
+        forgetRevisions();
         run();
         enroll(3);
 
@@ -362,7 +359,7 @@ class JoiningPgTest {
         commit("r2", repository("renamed", "good"));
 
         assertThat(fleet.rollouts().live()).isEmpty();
-        assertThat(new BaselineStorePg(fleet.database()).read().fleets())
+        assertThat(TestRevisions.store(fleet.database()).read().fleets())
                 .containsOnlyKeys("renamed");
     }
 
@@ -443,9 +440,13 @@ class JoiningPgTest {
     }
 
     /** The tables as the migration creates them. */
-    private void forgetBaselines() {
+    private void forgetRevisions() {
         fleet.database()
-                .update("TRUNCATE fleet_baselines, kept_revisions, kept_files", Jdbc.Binder.NONE);
+                .update("TRUNCATE fleet_revisions, kept_revisions, kept_files", Jdbc.Binder.NONE);
+        fleet.database()
+                .update(
+                        "UPDATE rollouts SET recorded_at = NULL, annotations = annotations - 'previousRevision'",
+                        Jdbc.Binder.NONE);
     }
 
     private int canary(String mark) {
@@ -522,7 +523,7 @@ class JoiningPgTest {
         assertThat(replica.assign(agents.find(id).orElseThrow())).isPresent();
     }
 
-    /** A replica that has just started; it reads baselines from {@code watched}. */
+    /** A replica that has just started; it reads revisions from {@code watched}. */
     private AssignmentService replica(WatchedDatabase watched) {
         return new AssignmentService(
                 fleet.snapshot(),
@@ -530,10 +531,7 @@ class JoiningPgTest {
                         agents,
                         new AssignmentStorePg(fleet.database()),
                         new RenderedConfigStorePg(fleet.database()),
-                        new Baselines(
-                                new BaselineStorePg(watched),
-                                new Pins(new PinStorePg(fleet.database(), AuditLogPg::new)),
-                                fleet.clock())),
+                        TestRevisions.cache(watched, fleet.clock())),
                 _ -> Optional.empty(),
                 new DirectBus(),
                 fleet.clock(),

@@ -15,8 +15,7 @@ final class AgentExplanationTest {
     void anAgentThatLeavesForAFleetOfOthersTellsNothingOfIt() {
         AgentExplanation explanation =
                 AgentExplanation.of(
-                        LayeredBlueprints.REPOSITORY.snapshot(),
-                        _ -> Optional.empty(),
+                        TestRevisions.none(LayeredBlueprints.REPOSITORY.snapshot()),
                         SampleAgents.healthy(),
                         Optional.empty(),
                         "",

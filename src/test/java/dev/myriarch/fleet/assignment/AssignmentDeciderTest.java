@@ -211,11 +211,10 @@ final class AssignmentDeciderTest {
 
             AssignmentChange change =
                     AssignmentDecider.decide(
-                                    SNAPSHOT,
                                     agent,
                                     Optional.empty(),
                                     AssignmentDeciderTest::target,
-                                    TestHistory.NONE)
+                                    TestRevisions.none(SNAPSHOT))
                             .change();
 
             assertThat(change.fleet()).as(kind.text()).isEmpty();
@@ -239,11 +238,10 @@ final class AssignmentDeciderTest {
 
         AssignmentChange change =
                 AssignmentDecider.decide(
-                                snapshot,
                                 labelled,
                                 Optional.empty(),
                                 AssignmentDeciderTest::target,
-                                TestHistory.NONE)
+                                TestRevisions.none(snapshot))
                         .change();
 
         assertThat(change.fleet()).hasValue("f");
@@ -256,11 +254,10 @@ final class AssignmentDeciderTest {
 
         AssignmentChange change =
                 AssignmentDecider.decide(
-                                SNAPSHOT,
                                 TestAgents.linux(1, TestAgents.NONE),
                                 Optional.of(none),
                                 AssignmentDeciderTest::target,
-                                TestHistory.NONE)
+                                TestRevisions.none(SNAPSHOT))
                         .change();
 
         assertThat(change.error()).startsWith("unknown_component: ");
@@ -311,7 +308,10 @@ final class AssignmentDeciderTest {
                 TestAgents.agent(
                         1, AgentKind.BRIDGE, Map.of(Brand.BRIDGE_MODE_ATTRIBUTE, mode), before);
         return AssignmentDecider.decide(
-                snapshot, agent, Optional.empty(), AssignmentDeciderTest::target, TestHistory.NONE);
+                agent,
+                Optional.empty(),
+                AssignmentDeciderTest::target,
+                TestRevisions.none(snapshot));
     }
 
     @Test
@@ -346,21 +346,19 @@ final class AssignmentDeciderTest {
                         Map.of("os.type", "linux", "service.version", version),
                         TestAgents.NONE);
         return AssignmentDecider.decide(
-                        snapshot,
                         agent,
                         Optional.empty(),
                         AssignmentDeciderTest::target,
-                        TestHistory.NONE)
+                        TestRevisions.none(snapshot))
                 .change();
     }
 
     private static AssignmentDecider.Decision decide(Snapshot snapshot, Assignment before) {
         return AssignmentDecider.decide(
-                snapshot,
                 TestAgents.linux(1, before),
                 Optional.empty(),
                 AssignmentDeciderTest::target,
-                TestHistory.NONE);
+                TestRevisions.none(snapshot));
     }
 
     private static Optional<SemanticVersion> target(Fleet fleet) {

@@ -24,12 +24,15 @@ class JoiningAgentTest {
                             .replace("receivers: {debug", "receivers: {nop")
                             .replace("receivers: [debug", "receivers: [nop"));
     private static final Snapshot STOPPED = revision("r2", TestRepository.MINIMAL_CONFIG);
-    private static final Baseline BASELINE =
-            new Baseline(
-                    Optional.of("r1"),
-                    Optional.of(new Baseline.Stop(new UUID(0, 1), "r2")),
-                    false,
-                    Optional.empty());
+    private static final FleetRevisions REVISIONS =
+            FleetRevisions.none("f")
+                    .settled("r1", Instant.EPOCH)
+                    .decided(
+                            new UUID(0, 1),
+                            "r2",
+                            Instant.EPOCH,
+                            FleetRevisions.State.STOPPED,
+                            () -> false);
 
     @Test
     void isAssignedTheActiveRevisionAndOfferedTheGoodOne() {
@@ -66,12 +69,10 @@ class JoiningAgentTest {
 
     private static Decision decide(List<Snapshot> kept, Optional<ComponentSet> components) {
         return AssignmentDecider.decide(
-                STOPPED,
                 TestAgents.linux(1, TestAgents.NONE),
                 components,
                 _ -> Optional.empty(),
-                new TestHistory(
-                        Instant.MIN, Map.of("f", new FleetHistory(BASELINE, List.of())), kept));
+                TestRevisions.inMemory(STOPPED, Map.of("f", REVISIONS), kept));
     }
 
     private static Snapshot revision(String name, String config) {

@@ -6,11 +6,8 @@ import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentEvent;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
-import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
-import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.lib.db.Database;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
@@ -42,10 +39,7 @@ final class StoredAgents {
                 new AgentStorePg(database),
                 new AssignmentStorePg(database),
                 new RenderedConfigStorePg(database),
-                new Baselines(
-                        new BaselineStorePg(database),
-                        new Pins(new PinStorePg(database, AuditLogPg::new)),
-                        new SettableClock(Instant.EPOCH)));
+                TestRevisions.cache(database, new SettableClock(Instant.EPOCH)));
     }
 
     void register(int number) {

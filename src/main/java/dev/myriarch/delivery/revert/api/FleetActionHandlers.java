@@ -140,9 +140,7 @@ public final class FleetActionHandlers {
     /** Polls the database, because the leader may be another replica and its event may be lost. */
     private boolean awaitLeader(Pin pin) {
         long end = System.nanoTime() + PLAN_TIMEOUT.toNanos();
-        while (context.pins()
-                .reload()
-                .of(pin.fleet())
+        while (context.pin(pin.fleet())
                 .filter(each -> each.id().equals(pin.id()) && each.state() == Pin.State.REQUESTED)
                 .isPresent()) {
             if (System.nanoTime() - end >= 0) {

@@ -2,26 +2,21 @@ package dev.myriarch.delivery.revert.pg;
 
 import dev.myriarch.delivery.revert.EarlierRevision;
 import dev.myriarch.delivery.revert.RevertStore;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads rollouts together with the kept revisions and their commits. Thread-safe. */
 public final class RevertStorePg implements RevertStore {
-    /** The same ten rollouts whose previous revisions {@code KeptRevisionsPg} keeps. */
     private static final String EARLIER =
             """
-            SELECT r.previous, r.to_ref, r.created_at, r.by_revert,
-              p.author AS previous_author, p.message AS previous_message, p.committed_at AS previous_time,
+            SELECT p.author AS previous_author, p.message AS previous_message, p.committed_at AS previous_time,
               n.author AS next_author, n.message AS next_message, n.committed_at AS next_time
-            FROM (SELECT id, to_ref, created_at, annotations ->> 'previousRevision' AS previous, origin = 'ui' AS by_revert
-                  FROM rollouts WHERE fleet = ? AND annotations ->> 'previousRevision' IS NOT NULL
-                  ORDER BY created_at DESC, id DESC LIMIT 10) r
-            JOIN kept_revisions k ON k.revision = r.previous
-            LEFT JOIN gitops_commits p ON p.revision = r.previous
-            LEFT JOIN gitops_commits n ON n.revision = r.to_ref
-            ORDER BY r.created_at DESC, r.id DESC
+            FROM kept_revisions k LEFT JOIN gitops_commits p USING (revision) LEFT JOIN gitops_commits n ON n.revision = ?
+            WHERE k.revision = ?
             """;
 
     private static final String IS_GIT =
@@ -32,7 +27,7 @@ public final class RevertStorePg implements RevertStore {
     private static final String STOPPED_REVERT =
             """
             SELECT origin = 'ui' AND status IN ('aborted', 'rolled_back') AS found FROM rollouts
-            WHERE fleet = ? AND kind = 'config' AND annotations ->> 'purpose' IS DISTINCT FROM 'restart'
+            WHERE fleet = ? AND kind = 'config' AND purpose <> 'restart'
             ORDER BY created_at DESC, id DESC LIMIT 1
             """;
 
@@ -43,25 +38,32 @@ public final class RevertStorePg implements RevertStore {
     }
 
     @Override
-    public List<EarlierRevision> earlier(String fleet) {
-        return jdbc.list(
+    public List<EarlierRevision> earlier(List<FleetRevisions.Replacement> replacements) {
+        return replacements.stream()
+                .flatMap(each -> earlier(each.earlier(), each.by()).stream())
+                .toList();
+    }
+
+    private Optional<EarlierRevision> earlier(FleetRevisions.Entry ran, FleetRevisions.Entry by) {
+        return jdbc.one(
                 EARLIER,
-                parameters -> parameters.text(fleet),
+                parameters -> parameters.text(by.revision()).text(ran.revision()),
                 row ->
                         new EarlierRevision(
-                                commit(row, "previous", "previous"),
-                                commit(row, "to_ref", "next"),
-                                row.instant("created_at"),
-                                row.bool("by_revert")));
+                                commit(row, ran, "previous"),
+                                commit(row, by, "next"),
+                                by.at(),
+                                by.byRevert(),
+                                ran.state() == FleetRevisions.State.GOOD));
     }
 
     /** The history of syncs ends before that of rollouts; then only the revision is known. */
-    private static Commit commit(Row row, String revision, String prefix) {
+    private static Commit commit(Row row, FleetRevisions.Entry entry, String prefix) {
         return new Commit(
-                row.text(revision),
+                entry.revision(),
                 row.optionalText(prefix + "_author").orElse(""),
                 row.optionalText(prefix + "_message").orElse(""),
-                row.optionalInstant(prefix + "_time").orElse(row.instant("created_at")));
+                row.optionalInstant(prefix + "_time").orElse(entry.at()));
     }
 
     @Override

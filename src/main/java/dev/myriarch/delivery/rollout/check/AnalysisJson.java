@@ -41,8 +41,6 @@ public final class AnalysisJson {
         entries.put(
                 "doubts",
                 new Value.Sequence(analysis.doubts().stream().map(AnalysisJson::write).toList()));
-        // For SQL, which decides whether new agents get the revision.
-        entries.put("pauses", Value.of(!analysis.pausing().isEmpty()));
         return new Value.Mapping(entries);
     }
 

@@ -10,6 +10,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.audit.AuditEvent;
@@ -46,11 +47,12 @@ public final class RequestedRollouts {
      * Ends the live rollout and brings the agents what they are assigned. For the leader, after it
      * has evaluated them with the pin. Creates no rollout when no agent lacks anything.
      */
-    public void revert(RolloutId id, Scope scope, FleetRevisions.Pinned pin, boolean expedited) {
-        FleetView.Goal goal = runner.goal(scope.active(), scope.fleet(), pin, expedited);
+    public void revert(RolloutId id, Scope scope, Pin pin) {
+        FleetView.Goal goal =
+                runner.goal(scope.active(), scope.fleet(), pin, pin.request().expedited());
         for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
             Optional<RolloutView> live = runner.live(scope.fleet().name(), RolloutKind.CONFIG);
-            if (runner.write(plan(id, scope, goal, live), pin.by())) {
+            if (runner.write(plan(id, scope, goal, live), pin.request().by())) {
                 return;
             }
         }

@@ -29,6 +29,9 @@ import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
@@ -91,7 +94,7 @@ public final class RolloutRunner {
             RolloutStore rollouts,
             CommitAuthors authors,
             StoppedAgents stopped,
-            FleetRevisions revisions,
+            RevisionCache revisions,
             Rejections rejections,
             Canaries canaries) {}
 
@@ -113,11 +116,8 @@ public final class RolloutRunner {
     /** Finds the authors of commits. */
     @FunctionalInterface
     public interface CommitAuthors {
-        /**
-         * E-mail addresses of everybody who wrote something that a rollout begun now would bring,
-         * each in a line. Empty when one of the commits does not say, as that of a folder.
-         */
-        Optional<String> emailsOf(String fleet, RolloutKind kind, String revision);
+        /** The annotations for {@link SeparateApproverRule} of a rollout that starts now. */
+        Value.Mapping annotations(String fleet, RolloutKind kind, String revision);
     }
 
     /**
@@ -174,7 +174,8 @@ public final class RolloutRunner {
             List<FleetView.Candidate> candidates =
                     stores.views().withOpenConfigs(fleet, policy, covering);
             // After the candidates, which another replica may have evaluated with a newer pin.
-            if (stores.revisions().isChanging(fleet)) {
+            Pin pin = stores.revisions().reloadPins().get(fleet);
+            if (pin != null && pin.state() != Pin.State.ACTIVE) {
                 return;
             }
             Optional<FleetView.Goal> goal = declared.map(found -> goal(current, found));
@@ -276,22 +277,23 @@ public final class RolloutRunner {
     /** The pinned revision, or else the active one. */
     FleetView.Goal goal(Snapshot current, Fleet fleet) {
         return stores.revisions()
+                .before(current)
                 .pin(fleet.name())
                 .map(pin -> goal(current, fleet, pin, false))
                 .orElseGet(() -> goalOfGit(current, fleet));
     }
 
-    FleetView.Goal goal(
-            Snapshot current, Fleet fleet, FleetRevisions.Pinned pin, boolean expedited) {
+    FleetView.Goal goal(Snapshot current, Fleet fleet, Pin pin, boolean expedited) {
         PolicySnapshot policy =
                 policy(current, fleet.updates().configPolicy(), RolloutKind.CONFIG)
-                        .allowingVolumeDrop();
+                        .allowingVolumeDrop()
+                        .pausingOnFailure();
         return new FleetView.Goal(
                 "",
                 pin.revision(),
                 RolloutOrigin.UI,
-                pin.by(),
-                pin.reason(),
+                pin.request().by(),
+                pin.request().reason(),
                 expedited ? policy.expedited() : policy,
                 RolloutPurpose.REVERT.annotate(
                         fleetNotes(current, fleet),
@@ -303,14 +305,15 @@ public final class RolloutRunner {
     Value.Mapping fleetNotes(Snapshot current, Fleet fleet) {
         return DataFlowNotes.annotate(
                 EphemeralNote.annotate(Value.emptyMapping(), fleet),
-                stores.revisions().rendered(current, fleet));
+                stores.revisions()
+                        .before(current)
+                        .assigned(fleet)
+                        .map(FleetSource::fleet)
+                        .orElse(fleet));
     }
 
     private String previous(Snapshot current, Fleet fleet, String next) {
-        return stores.revisions()
-                .good(current, fleet.name())
-                .filter(good -> !good.equals(next))
-                .orElse("");
+        return stores.revisions().before(current).of(fleet.name()).replacedBy(next).orElse("");
     }
 
     private FleetView.Goal goalOfGit(Snapshot current, Fleet fleet) {
@@ -336,7 +339,7 @@ public final class RolloutRunner {
 
     /** Who wrote the commits that the rollout follows from. */
     Value.Mapping annotations(String fleet, RolloutKind kind, String revision) {
-        return SeparateApproverRule.annotations(stores.authors().emailsOf(fleet, kind, revision));
+        return stores.authors().annotations(fleet, kind, revision);
     }
 
     /** The policy of this name, or the built-in one. */

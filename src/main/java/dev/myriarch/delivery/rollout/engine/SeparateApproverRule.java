@@ -10,6 +10,7 @@ import dev.myriarch.lib.base.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Enforces separation of duties: if the policy requires it, the approver must not be the change's
@@ -21,13 +22,28 @@ public final class SeparateApproverRule {
      */
     private static final String AUTHOR = "authorEmail";
 
+    /** Annotation: the principal whose unpin released what the rollout brings. */
+    private static final String UNPINNED_BY = "unpinnedBy";
+
     /** How references of people begin. */
     private static final String USER = "user:";
 
     private SeparateApproverRule() {}
 
-    public static Value.Mapping annotations(Optional<String> authorEmails) {
-        return Value.ofTexts(authorEmails.map(emails -> Map.of(AUTHOR, emails)).orElse(Map.of()));
+    /**
+     * @param unpinnedBy empty for none
+     */
+    public static Value.Mapping annotations(Optional<String> authorEmails, String unpinnedBy) {
+        Map<String, String> entries = new TreeMap<>();
+        authorEmails.ifPresent(emails -> entries.put(AUTHOR, emails));
+        if (!unpinnedBy.isEmpty()) {
+            entries.put(UNPINNED_BY, unpinnedBy);
+        }
+        return Value.ofTexts(entries);
+    }
+
+    public static boolean isPerson(String principal) {
+        return principal.startsWith(USER);
     }
 
     /** Why the person may not approve; empty when they may. */
@@ -41,6 +57,13 @@ public final class SeparateApproverRule {
             return purpose == RolloutPurpose.CHANGE
                     ? refusal(request.createdBy(), person.reference())
                     : refusal(purpose, request.createdBy(), person.reference());
+        }
+        if (view.rollout().annotations().at(UNPINNED_BY) instanceof Value.Text(String by)
+                && (by.equals(person.reference()) || !isPerson(by))) {
+            return Optional.of(
+                    isPerson(by)
+                            ? "you unpinned the fleet, so the policy requires another person"
+                            : "the policy requires another person, but the fleet was unpinned with a token: revert it again, then sign in and unpin it");
         }
         if (!(view.rollout().annotations().entries().get(AUTHOR)
                 instanceof Value.Text(String authors))) {

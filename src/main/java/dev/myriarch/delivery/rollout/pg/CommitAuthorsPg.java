@@ -3,7 +3,13 @@ package dev.myriarch.delivery.rollout.pg;
 import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
+import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Row;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,7 +30,7 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
               SELECT id, created_at, coalesce(finished_at, 'infinity') AS ended_at, status,
                 annotations->>'authorEmail' AS emails
               FROM rollouts WHERE fleet = (SELECT fleet FROM asked) AND kind = (SELECT kind FROM asked)
-                AND annotations ->> 'purpose' IS NULL
+                AND purpose = 'change'
               ORDER BY created_at DESC, id DESC LIMIT 1),
             waits (created_at, ended_at) AS (
               SELECT created_at, ended_at FROM last
@@ -47,6 +53,25 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
             WHERE status <> 'completed'
             """;
 
+    /**
+     * An unpin releases every commit since the pinned revision. It counts until another revision is
+     * good. An earlier release did not store who unpinned.
+     */
+    private static final String UNPINNED =
+            """
+            SELECT DISTINCT coalesce(p.released_by, '') AS released_by, coalesce(c.author_email, '') AS emails,
+              EXISTS (SELECT FROM fleet_revisions WHERE fleet = p.fleet AND position > good.position AND state = 'stopped') AS stopped
+            FROM fleet_pins p
+            JOIN LATERAL (SELECT position, by_revert FROM fleet_revisions WHERE fleet = p.fleet AND state = 'good'
+              ORDER BY position DESC LIMIT 1) good ON good.by_revert
+            CROSS JOIN LATERAL (SELECT p.reverted_revision AS revision
+              UNION SELECT revision FROM gitops_syncs WHERE result = 'applied' AND at <= p.updated_at
+                AND id > (SELECT coalesce(max(id), 0) FROM gitops_syncs
+                  WHERE result = 'applied' AND revision = p.revision AND at <= p.requested_at)) released
+            LEFT JOIN gitops_commits c ON c.revision = released.revision
+            WHERE p.fleet = ? AND ? = 'config' AND p.state IN ('releasing', 'released') AND p.released_by IS DISTINCT FROM 'gitops'
+            """;
+
     private final Jdbc jdbc;
     private final AuthorAliases aliases;
 
@@ -59,16 +84,42 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
      * @param emails each in a line; empty if an author is unknown
      * @param stopped they are those of a rollout that was stopped
      */
-    private record Authors(String emails, boolean stopped) {}
+    private record Authors(String emails, boolean stopped) {
+        Authors(Row row) {
+            this(row.text("emails"), row.bool("stopped"));
+        }
+    }
 
     @Override
-    public Optional<String> emailsOf(String fleet, RolloutKind kind, String revision) {
-        Set<String> emails = new TreeSet<>();
-        for (Authors each :
+    public Value.Mapping annotations(String fleet, RolloutKind kind, String revision) {
+        List<Authors> authors =
+                new ArrayList<>(
+                        jdbc.list(
+                                EMAILS,
+                                parameters ->
+                                        parameters.text(fleet).text(kind.text()).text(revision),
+                                Authors::new));
+        List<Map.Entry<String, Authors>> released =
                 jdbc.list(
-                        EMAILS,
-                        parameters -> parameters.text(fleet).text(kind.text()).text(revision),
-                        row -> new Authors(row.text("emails"), row.bool("stopped")))) {
+                        UNPINNED,
+                        parameters -> parameters.text(fleet).text(kind.text()),
+                        row -> Map.entry(row.text("released_by"), new Authors(row)));
+        released.forEach(each -> authors.add(each.getValue()));
+        String unpinnedBy =
+                released.stream()
+                        .filter(each ->
+                                !each.getValue().stopped()
+                                        || SeparateApproverRule.isPerson(each.getKey()))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse("");
+        return SeparateApproverRule.annotations(emails(authors), unpinnedBy);
+    }
+
+    /** Each in a line. Empty when a commit has no author, as that of a directory. */
+    private Optional<String> emails(List<Authors> authors) {
+        Set<String> emails = new TreeSet<>();
+        for (Authors each : authors) {
             if (each.emails().isEmpty() && !each.stopped()) {
                 return Optional.empty();
             }

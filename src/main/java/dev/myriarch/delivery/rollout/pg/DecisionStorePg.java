@@ -34,7 +34,8 @@ public final class DecisionStorePg implements DecisionStore {
     /** Of two decisions on the same state only one finds the time that it has read. */
     private static final String CLAIM =
             """
-            UPDATE rollouts SET updated_at = GREATEST(?, updated_at + interval '1 microsecond')
+            UPDATE rollouts SET updated_at = GREATEST(?, updated_at + interval '1 microsecond'),
+              recorded_at = CASE WHEN ? THEN recorded_at + interval '1 microsecond' END
             WHERE id = ? AND updated_at = ?
             """;
 
@@ -96,6 +97,9 @@ public final class DecisionStorePg implements DecisionStore {
                 offer(transaction, decision.changes(), now);
                 restart(transaction, decision.changes(), now);
                 keep(transaction, decision.effects(), now);
+                if (!decision.changes().stream().allMatch(DecisionStorePg::keepsVerdict)) {
+                    RevisionRecorderPg.record(transaction);
+                }
                 records.forEach(audit.apply(transaction)::record);
                 return true;
             });
@@ -153,6 +157,7 @@ public final class DecisionStorePg implements DecisionStore {
                         parameters ->
                                 parameters
                                         .instant(isProgress(of) ? now : of.readAt())
+                                        .bool(keepsVerdict(of))
                                         .uuid(of.rollout().uuid())
                                         .instant(of.readAt()));
         return claimed == 1
@@ -169,6 +174,13 @@ public final class DecisionStorePg implements DecisionStore {
                         each instanceof RolloutChange.SetAnalysis
                                 || each instanceof RolloutChange.SetDataFlow
                                 || each instanceof RolloutChange.SetProgress);
+    }
+
+    /** Most decisions only set a time to wake up; a recorded rollout then stays recorded. */
+    private static boolean keepsVerdict(Change change) {
+        return change instanceof Change.OfRollout of
+                ? of.changes().stream().allMatch(RolloutChange.SetProgress.class::isInstance)
+                : !(change instanceof Change.Create);
     }
 
     /** Checks that were decided; of those that an operator went past, the action speaks. */

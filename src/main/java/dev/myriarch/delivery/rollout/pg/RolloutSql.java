@@ -110,6 +110,7 @@ final class RolloutSql {
 
     static final String SET_PROGRESS =
             "UPDATE rollouts SET current_wave = ?, wake_at = ?, annotations = ?,"
+                    + " recorded_at = recorded_at + interval '1 microsecond',"
                     + " updated_at = updated_at + interval '1 microsecond' WHERE id = ? AND status = ?";
 
     static final String SET_WAVE_STATUS =

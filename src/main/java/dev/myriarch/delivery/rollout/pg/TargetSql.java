@@ -157,7 +157,7 @@ final class TargetSql {
     static final String LATEST =
             """
             WITH own AS NOT MATERIALIZED (SELECT id, created_at FROM rollouts WHERE fleet = ? AND kind = ?
-              AND annotations ->> 'purpose' IS DISTINCT FROM 'restart'),
+              AND purpose <> 'restart'),
             found AS MATERIALIZED (
               SELECT COALESCE(
                 (SELECT ctid FROM rollout_targets WHERE agent_id = wanted.id

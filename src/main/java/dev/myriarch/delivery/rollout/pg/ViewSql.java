@@ -260,7 +260,7 @@ final class ViewSql {
               OR t.status = 'cancelled' AND t.reason IN ('%s', '%s'))
             FROM rollout_targets t WHERE t.agent_id = a.id AND t.rollout_id = (
               SELECT CASE WHEN status IN ('aborted', 'rolled_back') THEN id END FROM rollouts
-              WHERE fleet = ? AND kind = '%s' AND annotations ->> 'purpose' IS DISTINCT FROM 'restart'
+              WHERE fleet = ? AND kind = '%s' AND purpose <> 'restart'
                   ORDER BY created_at DESC, rollouts.id DESC LIMIT 1)) IS NOT TRUE
           AND
         """

@@ -191,7 +191,7 @@ public record PolicySnapshot(
         return withoutAgentRollback(onFailure, gates.dataFlow().withoutPauses());
     }
 
-    /** For a restart, which has nothing to roll back to. */
+    /** For a restart or a revert, which have nothing good to roll back to. */
     public PolicySnapshot pausingOnFailure() {
         return withoutAgentRollback(OnFailure.PAUSE, gates.dataFlow());
     }

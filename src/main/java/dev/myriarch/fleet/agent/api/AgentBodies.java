@@ -32,6 +32,7 @@ import dev.myriarch.platform.gen.ConfigDifferenceDto;
 import dev.myriarch.platform.gen.ConfigProofDto;
 import dev.myriarch.platform.gen.FacetCountDto;
 import dev.myriarch.platform.gen.IdentityConflictDto;
+import dev.myriarch.platform.gen.RevisionChoiceDto;
 import dev.myriarch.platform.gen.RolloutTargetDto;
 import dev.myriarch.platform.gen.SharedTroubleDto;
 import java.util.ArrayList;
@@ -153,7 +154,8 @@ final class AgentBodies {
             Optional<Agent> partner,
             Surroundings around,
             List<RolloutTargetDto> targets,
-            List<ActionDto> actions) {
+            List<ActionDto> actions,
+            Optional<RevisionChoiceDto> revision) {
         return new AgentDetailDto(
                 ReportedBodies.agent(agent, partner),
                 summary(agent, around),
@@ -172,7 +174,8 @@ final class AgentBodies {
                 agent.upkeep().conflict().map(AgentBodies::conflict),
                 actions,
                 FailureBodies.failure(agent),
-                FailureBodies.advice(agent, around.standing(agent)));
+                FailureBodies.advice(agent, around.standing(agent)),
+                revision);
     }
 
     /**

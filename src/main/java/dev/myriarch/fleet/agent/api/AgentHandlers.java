@@ -41,6 +41,7 @@ import dev.myriarch.platform.gen.AgentSummaryDto;
 import dev.myriarch.platform.gen.FacetCountDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Query;
+import dev.myriarch.platform.gen.RevisionChoiceDto;
 import dev.myriarch.platform.gen.RolloutTargetDto;
 import dev.myriarch.platform.gen.SharedTroubleDto;
 import java.time.InstantSource;
@@ -77,6 +78,7 @@ public final class AgentHandlers {
      *
      * @param rendered the text of a configuration that the server rendered
      * @param nearestFleet the fleet that an unassigned agent nearly matches, and what is missing
+     * @param revision which revision an agent gets, and why
      * @param newest the newest stable release of collectors, when one is known
      * @param targets an agent in rollouts that are under way
      * @param stopped why an administrator has stopped all changes; empty while they are allowed
@@ -86,6 +88,7 @@ public final class AgentHandlers {
     public record Others(
             Function<ConfigHash, Optional<byte[]>> rendered,
             Function<Agent, Optional<String>> nearestFleet,
+            Function<Agent, Optional<RevisionChoiceDto>> revision,
             Supplier<Optional<SemanticVersion>> newest,
             Function<Agent, List<RolloutTargetDto>> targets,
             Supplier<Optional<String>> stopped,
@@ -327,7 +330,8 @@ public final class AgentHandlers {
                                 partner,
                                 around(Stream.concat(Stream.of(agent), partner.stream()).toList()),
                                 others.targets().apply(agent),
-                                actions.of(agent))
+                                actions.of(agent),
+                                others.revision().apply(agent))
                         .toValue());
     }
 

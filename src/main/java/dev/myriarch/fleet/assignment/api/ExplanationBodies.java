@@ -1,6 +1,8 @@
 package dev.myriarch.fleet.assignment.api;
 
+import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.AgentExplanation;
+import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.ParameterValue;
 import dev.myriarch.fleet.blueprint.render.Explanation;
@@ -17,11 +19,13 @@ import dev.myriarch.platform.gen.ConfigRemovalDto;
 import dev.myriarch.platform.gen.ConfigReplacedDto;
 import dev.myriarch.platform.gen.ConfigValueDto;
 import dev.myriarch.platform.gen.GitOpsIssueDto;
+import dev.myriarch.platform.gen.RevisionChoiceDto;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Turns explanations into bodies of the API. */
-final class ExplanationBodies {
+public final class ExplanationBodies {
     private static final Provenance NOTHING =
             new Provenance(List.of(), List.of(), List.of(), List.of(), false);
 
@@ -47,6 +51,13 @@ final class ExplanationBodies {
                 result.map(ExplanationBodies::unchecked).orElse(List.of()),
                 result.map(ExplanationBodies::issues).orElse(List.of()),
                 provenance.truncated());
+    }
+
+    public static RevisionChoiceDto choice(RevisionChoice choice, Agent agent) {
+        return new RevisionChoiceDto(
+                choice.source().name().toLowerCase(Locale.ROOT),
+                choice.revision(),
+                choice.message(agent.assignment().desired().isPresent()));
     }
 
     private static Optional<String> hash(RenderResult result) {

@@ -32,26 +32,11 @@ final class KeptRevisionsPg {
             ON CONFLICT DO NOTHING
             """;
 
-    /**
-     * A rollout that a baseline does not include yet can make its revision good or stopped. A fleet
-     * can be reverted to the revisions that its last ten rollouts replaced.
-     */
     private static final String DELETE_REVISIONS =
             """
-            DELETE FROM kept_revisions k WHERE revision <> ?
-              AND NOT EXISTS (SELECT FROM fleet_baselines b WHERE k.revision IN (b.good_revision, b.stopped_revision))
+            DELETE FROM kept_revisions k WHERE revision <> ? AND revision NOT IN (SELECT revision FROM fleet_revisions)
               AND NOT EXISTS (SELECT FROM fleet_pins p
-                WHERE p.state <> 'released' AND k.revision IN (p.revision, p.reverted_revision))
-              AND revision NOT IN (SELECT r.previous FROM gitops_objects o CROSS JOIN LATERAL (
-                  SELECT annotations ->> 'previousRevision' AS previous FROM rollouts
-                  WHERE fleet = o.name AND annotations ->> 'previousRevision' IS NOT NULL
-                  ORDER BY created_at DESC, id DESC LIMIT 10) r
-                WHERE o.kind = 'Fleet')
-              AND revision NOT IN (SELECT r.to_ref
-                FROM gitops_objects o LEFT JOIN fleet_baselines b ON b.fleet = o.name
-                JOIN rollouts r ON r.fleet = o.name AND r.kind = 'config'
-                  AND (r.created_at, r.id) > (COALESCE(b.counted_at, '-infinity'), b.counted_rollout)
-                WHERE o.kind = 'Fleet')
+                WHERE p.state <> 'released' AND k.revision IN (p.revision, p.reverted_revision, p.checked_revision))
             """;
 
     private static final String DELETE_FILES =

@@ -178,6 +178,11 @@ public final class Snapshot {
         return entryIndex.matching(view);
     }
 
+    /** Whether more inventory entries match an agent than in an earlier revision. */
+    public boolean hasNewEntryFor(Map<String, String> view, Snapshot earlier) {
+        return matchingEntries(view).size() > earlier.matchingEntries(view).size();
+    }
+
     /** The same revision, holding no second copy of the inventories that {@code other} has too. */
     public Snapshot sharingInventoriesWith(Snapshot other) {
         Map<String, Inventory> theirs = byName(other.inventories);
@@ -235,6 +240,26 @@ public final class Snapshot {
         public InventoryFacts {
             labels = Map.copyOf(labels);
             parameters = Map.copyOf(parameters);
+        }
+
+        /** The values of {@code other} win. */
+        public InventoryFacts with(InventoryFacts other) {
+            Map<String, String> allLabels = new HashMap<>(labels);
+            Map<String, ParameterValue> all = new HashMap<>(parameters);
+            allLabels.putAll(other.labels);
+            all.putAll(other.parameters);
+            return new InventoryFacts(allLabels, all);
+        }
+
+        /** Without the values that {@code other} has too. */
+        public InventoryFacts without(InventoryFacts other) {
+            Map<String, String> ownLabels = new HashMap<>(labels);
+            Map<String, ParameterValue> own = new HashMap<>(parameters);
+            other.labels.forEach(ownLabels::remove);
+            other.parameters.forEach((name, theirs) ->
+                    own.computeIfPresent(
+                            name, (_, ours) -> ours.value().equals(theirs.value()) ? null : ours));
+            return new InventoryFacts(ownLabels, own);
         }
     }
 

@@ -37,6 +37,9 @@ final class RetentionSql {
             DELETE FROM rollouts WHERE id IN (
               SELECT id FROM rollouts WHERE finished_at < ?
                 AND id NOT IN (SELECT stopped_rollout FROM fleet_baselines WHERE stopped_rollout IS NOT NULL)
+                AND id NOT IN (SELECT rollout_id FROM (SELECT DISTINCT ON (fleet) rollout_id, state FROM fleet_revisions
+                  WHERE state IN ('good', 'stopped') AND rollout_id IS NOT NULL ORDER BY fleet, position DESC) latest
+                  WHERE state = 'stopped')
               ORDER BY finished_at LIMIT ?)
             """;
 

@@ -7,8 +7,8 @@ import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
-import dev.myriarch.fleet.assignment.FirstConfig;
-import dev.myriarch.fleet.assignment.FleetHistory;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
@@ -38,8 +38,9 @@ interface Mind {
                 : RolloutPlanner.planDeleted(view, now);
     }
 
-    default FirstConfig firstConfig(FleetHistory fleet) {
-        return FirstConfig.choose(Joining.IMMEDIATE, true, fleet, Optional.empty());
+    default RevisionChoice firstConfig(String active, FleetRevisions fleet) {
+        return RevisionChoice.of(
+                active, Joining.IMMEDIATE, RevisionChoice.Membership.NEW, fleet, Optional.empty());
     }
 
     default Decision decide(RolloutView view, EngineEvent event, Instant now) {

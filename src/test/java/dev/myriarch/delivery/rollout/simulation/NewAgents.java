@@ -3,24 +3,22 @@ package dev.myriarch.delivery.rollout.simulation;
 import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.delivery.rollout.KeptRollout;
+import dev.myriarch.delivery.rollout.RevisionVerdict;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
-import dev.myriarch.fleet.assignment.Baseline;
-import dev.myriarch.fleet.assignment.Baseline.Outcome;
-import dev.myriarch.fleet.assignment.Baseline.Verdict;
-import dev.myriarch.fleet.assignment.FleetHistory;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a new agent is offered. The baseline and the choice are the real code; the verdict of each
- * rollout and the rendering of a revision are models of what SQL and blueprints do. One run.
+ * What a new agent is offered. Verdicts, revisions and the choice are the real code; the rendering
+ * of a revision is a model. One run.
  */
 final class NewAgents {
     private final World world;
@@ -32,29 +30,26 @@ final class NewAgents {
     }
 
     ConfigHash firstConfig(String fleet, int number) {
-        FleetHistory history = history(fleet);
-        ConfigHash config =
-                switch (world.mind().firstConfig(history)) {
-                    case ASSIGNED -> world.git().config(fleet, number);
-                    case LAST_GOOD ->
-                            world.git()
-                                    .config(history.current().good().orElseThrow(), fleet, number);
-                    case ROLLOUT -> throw new BrokenRule("a new agent gets no configuration");
-                };
+        String revision =
+                world.mind()
+                        .firstConfig(world.git().revision(), history(fleet))
+                        .revision()
+                        .orElseThrow(() -> new BrokenRule("a new agent gets no configuration"));
+        ConfigHash config = world.git().config(revision, fleet, number);
         check(fleet, number, config);
         return config;
     }
 
     /** The agents for which Git still renders the change of a stopped rollout. */
     Set<AgentId> stopped(String fleet) {
-        Baseline baseline = history(fleet).current();
-        if (baseline.stop().isEmpty()) {
+        FleetRevisions revisions = history(fleet);
+        if (revisions.stopped().isEmpty()) {
             return Set.of();
         }
         return world.store().agents().values().stream()
                 .filter(row -> row.view().fleet().equals(Optional.of(fleet)))
-                .filter(row -> renders(baseline.stop().get().revision(), fleet, row))
-                .filter(row -> !renders(baseline.good().orElseThrow(), fleet, row))
+                .filter(row -> renders(revisions.stopped().get().revision(), fleet, row))
+                .filter(row -> !renders(revisions.good().orElseThrow().revision(), fleet, row))
                 .map(AgentRow::id)
                 .collect(Collectors.toSet());
     }
@@ -71,33 +66,18 @@ final class NewAgents {
                 .toList();
     }
 
-    private FleetHistory history(String fleet) {
-        return new FleetHistory(
-                new Baseline(Optional.of(firstRevision), Optional.empty(), false, Optional.empty()),
-                rollouts(fleet).stream()
-                        .map(rollout ->
-                                new Outcome(
-                                        rollout.id().uuid(),
-                                        rollout.change().to(),
-                                        verdict(rollout),
-                                        rollout.state().status().isLive()))
-                        .toList());
-    }
-
-    private static Verdict verdict(Rollout rollout) {
-        boolean onlyFails =
-                rollout.counts().of(TargetStatus.FAILED) > 0
-                        && rollout.counts().of(TargetStatus.SUCCEEDED) == 0;
-        return switch (rollout.state().status()) {
-            case ROLLING_BACK, ROLLED_BACK, FAILED, ABORTED -> Verdict.STOPPED;
-            case COMPLETED -> onlyFails ? Verdict.FAILING : Verdict.COMPLETED;
-            case PAUSED, SUPERSEDED ->
-                    hasFailedWave(rollout) || rollout.counts().of(TargetStatus.FAILED) > 0
-                            ? Verdict.FAILING
-                            : Verdict.UNDECIDED;
-            case PENDING, RUNNING, WAITING_APPROVAL ->
-                    onlyFails ? Verdict.FAILING : Verdict.UNDECIDED;
-        };
+    private FleetRevisions history(String fleet) {
+        FleetRevisions revisions = FleetRevisions.none(fleet).settled(firstRevision, Instant.EPOCH);
+        for (Rollout each : rollouts(fleet)) {
+            revisions =
+                    revisions.decided(
+                            each.id().uuid(),
+                            each.change().to(),
+                            Instant.EPOCH,
+                            RevisionVerdict.of(each),
+                            () -> false);
+        }
+        return revisions;
     }
 
     private static boolean hasFailedWave(Rollout rollout) {

@@ -22,8 +22,8 @@ import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Timing;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
-import dev.myriarch.fleet.assignment.FirstConfig;
-import dev.myriarch.fleet.assignment.FleetHistory;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
 import dev.myriarch.platform.domain.AgentId;
@@ -283,8 +283,8 @@ enum PlantedMistake implements Mind {
     },
     GIVES_NEW_AGENTS_THE_ACTIVE_REVISION {
         @Override
-        public FirstConfig firstConfig(FleetHistory fleet) {
-            return FirstConfig.ASSIGNED;
+        public RevisionChoice firstConfig(String active, FleetRevisions fleet) {
+            return new RevisionChoice(RevisionChoice.Source.ACTIVE, Optional.of(active), "");
         }
     },
     KEEPS_THE_ROLLOUT_OF_A_DELETED_FLEET {

@@ -71,6 +71,7 @@ final class AgentActionsServerTest {
                                         new AgentHandlers.Others(
                                                 stored.configs::find,
                                                 _ -> Optional.empty(),
+                                                _ -> Optional.empty(),
                                                 Optional::empty,
                                                 _ -> List.of(),
                                                 () -> stopped,

@@ -10,6 +10,7 @@ import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.PackageReport;
 import dev.myriarch.fleet.assignment.AgentExplanation;
 import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.api.ExplanationHandlers;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.SemanticVersion;
@@ -83,6 +84,7 @@ final class AgentServerTest {
                         new AgentHandlers.Others(
                                 stored.configs::find,
                                 _ -> Optional.empty(),
+                                _ -> Optional.empty(),
                                 () -> newest,
                                 _ -> List.of(),
                                 Optional::empty,
@@ -103,12 +105,7 @@ final class AgentServerTest {
     private Optional<AgentExplanation> explain(Agent agent, String path) {
         return snapshot.map(current ->
                 AgentExplanation.of(
-                        current,
-                        _ -> Optional.empty(),
-                        agent,
-                        Optional.empty(),
-                        path,
-                        () -> false));
+                        TestRevisions.none(current), agent, Optional.empty(), path, () -> false));
     }
 
     @AfterEach

@@ -47,6 +47,7 @@ final class ConfigDiffServerTest {
                         new AgentHandlers.Others(
                                 STORED.configs::find,
                                 _ -> Optional.empty(),
+                                _ -> Optional.empty(),
                                 Optional::empty,
                                 _ -> List.of(),
                                 Optional::empty,

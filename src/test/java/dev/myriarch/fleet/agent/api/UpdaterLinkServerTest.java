@@ -57,6 +57,7 @@ final class UpdaterLinkServerTest {
                                         new AgentHandlers.Others(
                                                 stored.configs::find,
                                                 _ -> Optional.empty(),
+                                                _ -> Optional.empty(),
                                                 Optional::empty,
                                                 _ -> List.of(),
                                                 Optional::empty,

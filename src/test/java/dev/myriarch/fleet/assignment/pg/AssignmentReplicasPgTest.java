@@ -8,13 +8,11 @@ import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentService;
-import dev.myriarch.fleet.assignment.Baselines;
-import dev.myriarch.fleet.assignment.Pins;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.gitops.model.AffectedAgents;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.GitopsStore;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.LocalEventBus;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
@@ -133,10 +131,7 @@ final class AssignmentReplicasPgTest {
                         agents,
                         new AssignmentStorePg(database.database()),
                         configs,
-                        new Baselines(
-                                new BaselineStorePg(database.database()),
-                                new Pins(new PinStorePg(database.database(), AuditLogPg::new)),
-                                new SettableClock(NOW))),
+                        TestRevisions.cache(database.database(), new SettableClock(NOW))),
                 _ -> Optional.empty(),
                 bus,
                 new SettableClock(NOW),

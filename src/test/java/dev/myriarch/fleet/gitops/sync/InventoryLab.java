@@ -3,12 +3,9 @@ package dev.myriarch.fleet.gitops.sync;
 import dev.myriarch.fleet.agent.pg.AgentPopulation;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentService;
-import dev.myriarch.fleet.assignment.Baselines;
-import dev.myriarch.fleet.assignment.Pins;
 import dev.myriarch.fleet.assignment.RevisionLosses;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
-import dev.myriarch.fleet.assignment.pg.BaselineStorePg;
-import dev.myriarch.fleet.assignment.pg.PinStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
 import dev.myriarch.fleet.gitops.io.UploadedFiles;
@@ -16,7 +13,6 @@ import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
 import dev.myriarch.fleet.gitops.pg.ReconciledRevision;
 import dev.myriarch.lib.db.Jdbc;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.TestDatabase;
@@ -56,10 +52,7 @@ final class InventoryLab implements AutoCloseable {
                             agents,
                             assignments,
                             new RenderedConfigStorePg(test.database()),
-                            new Baselines(
-                                    new BaselineStorePg(test.database()),
-                                    new Pins(new PinStorePg(test.database(), AuditLogPg::new)),
-                                    InstantSource.system())),
+                            TestRevisions.cache(test.database(), InstantSource.system())),
                     _ -> Optional.empty(),
                     new DirectBus(),
                     InstantSource.system(),

@@ -1,0 +1,32 @@
+package dev.myriarch.delivery.rollout;
+
+import dev.myriarch.fleet.assignment.FleetRevisions.State;
+
+/** What the rollout of a commit shows about its revision. Pure. */
+public final class RevisionVerdict {
+    private RevisionVerdict() {}
+
+    public static State of(Rollout rollout) {
+        TargetCounts counts = rollout.counts();
+        boolean onlyFails =
+                counts.of(TargetStatus.FAILED) > 0 && counts.of(TargetStatus.SUCCEEDED) == 0;
+        return switch (rollout.state().status()) {
+            case ROLLING_BACK, ROLLED_BACK, FAILED, ABORTED -> State.STOPPED;
+            case COMPLETED -> onlyFails ? State.FAILING : State.GOOD;
+            case PENDING, RUNNING, WAITING_APPROVAL -> onlyFails ? State.FAILING : State.CANDIDATE;
+            case PAUSED ->
+                    hasFailure(rollout) || counts.unhealthyBefore() > 0
+                            ? State.FAILING
+                            : State.CANDIDATE;
+            case SUPERSEDED -> hasFailure(rollout) ? State.FAILING : State.CANDIDATE;
+        };
+    }
+
+    private static boolean hasFailure(Rollout rollout) {
+        return rollout.counts().of(TargetStatus.FAILED)
+                                + rollout.counts().of(TargetStatus.ROLLED_BACK)
+                        > 0
+                || rollout.waves().stream().anyMatch(wave -> wave.status() == WaveStatus.FAILED)
+                || !DataFlowNotes.pausing(rollout).isEmpty();
+    }
+}

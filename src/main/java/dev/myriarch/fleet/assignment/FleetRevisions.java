@@ -1,0 +1,279 @@
+package dev.myriarch.fleet.assignment;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The revisions that a fleet has had, what became of each, and its pin. Pure; repeating a
+ * transition changes nothing.
+ *
+ * @param entries oldest first; a revision occurs once for each time that it reached the fleet
+ * @param pin present while it holds
+ */
+public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pin) {
+    private static final int MAX_ROLLOUTS = 10;
+
+    public FleetRevisions {
+        entries = List.copyOf(entries);
+    }
+
+    /** The last three are bad. */
+    public enum State {
+        CANDIDATE,
+        GOOD,
+        /**
+         * Its rollout has paused on a failure, was replaced after one, or has only failed targets.
+         */
+        FAILING,
+        /** Its rollout was rolled back or aborted, or has failed. */
+        STOPPED,
+        /** It was good until an operator reverted it. */
+        REVERTED
+    }
+
+    /**
+     * @param revision empty for a stopped change that no stored revision contains
+     * @param declaredAs the fleet's name in that revision
+     * @param rollout empty when the revision needed none; for a revert, the ID of the pin
+     */
+    public record Entry(
+            String revision,
+            String declaredAs,
+            State state,
+            Optional<UUID> rollout,
+            boolean byRevert,
+            Instant at) {
+        Entry with(State next) {
+            return new Entry(revision, declaredAs, next, rollout, byRevert, at);
+        }
+
+        boolean wasGood() {
+            return state == State.GOOD || state == State.REVERTED;
+        }
+    }
+
+    /** A revision that the fleet ran, and the rollout or revert that came after it. */
+    public record Replacement(Entry earlier, Entry by) {}
+
+    public static FleetRevisions none(String fleet) {
+        return new FleetRevisions(fleet, List.of(), Optional.empty());
+    }
+
+    public Optional<Entry> good() {
+        return last(each -> each.state() == State.GOOD);
+    }
+
+    /**
+     * The latest stopped change, until a later rollout or a revert replaces it. A revert in Git
+     * does not: the next commit may bring the change again.
+     */
+    public Optional<Entry> stopped() {
+        return last(each ->
+                        each.state() == State.STOPPED
+                                || (each.state() == State.GOOD && each.rollout().isPresent()))
+                .filter(each -> each.state() == State.STOPPED);
+    }
+
+    /** Whether the active revision may contain a change that has failed. */
+    public boolean hasFailure() {
+        return stopped().isPresent()
+                || sinceGood().stream().anyMatch(each -> each.state() == State.FAILING);
+    }
+
+    /** Whether no revision has become good since the last revert. */
+    public boolean isReverted() {
+        return good().filter(Entry::byRevert).isPresent();
+    }
+
+    List<Entry> sinceGood() {
+        return entries.subList(lastIndex(each -> each.state() == State.GOOD) + 1, entries.size());
+    }
+
+    /** The fleet's name in a revision. */
+    public String nameIn(String revision) {
+        return last(each -> each.revision().equals(revision)).map(Entry::declaredAs).orElse(fleet);
+    }
+
+    /** What the fleet can be reverted to, the latest first. */
+    public List<Replacement> replacements() {
+        List<Replacement> found = new ArrayList<>();
+        Optional<Entry> ran = Optional.empty();
+        for (Entry entry : entries) {
+            ran.filter(each ->
+                            entry.rollout().isPresent()
+                                    && !each.revision().equals(entry.revision()))
+                    .ifPresent(each -> found.addFirst(new Replacement(each, entry)));
+            ran = entry.wasGood() ? Optional.of(entry) : ran;
+        }
+        return found;
+    }
+
+    /** The revision that a rollout of {@code next} replaces. */
+    public Optional<String> replacedBy(String next) {
+        return good().map(Entry::revision)
+                .filter(good -> !good.equals(next))
+                .or(() ->
+                        replacements().stream()
+                                .findFirst()
+                                .filter(each -> pin.isPresent() && each.by().byRevert())
+                                .map(each -> each.earlier().revision()));
+    }
+
+    /**
+     * After a decision about the rollout of a commit.
+     *
+     * @param leftAgentsOut whether agents outside of the rollout still lack what Git renders for
+     *     them; the revision may then contain a stopped change
+     */
+    public FleetRevisions decided(
+            UUID rollout,
+            String revision,
+            Instant createdAt,
+            State verdict,
+            BooleanSupplier leftAgentsOut) {
+        Optional<UUID> id = Optional.of(rollout);
+        int index = lastIndex(each -> each.rollout().equals(id));
+        if (index < 0) {
+            boolean isForgotten =
+                    last(each ->
+                                    each.rollout().isPresent()
+                                            && !each.byRevert()
+                                            && each.at().isAfter(createdAt))
+                            .isPresent();
+            return isForgotten
+                    ? this
+                    : plus(
+                                    entries,
+                                    new Entry(
+                                            revision, fleet, State.CANDIDATE, id, false, createdAt))
+                            .decided(rollout, revision, createdAt, verdict, leftAgentsOut);
+        }
+        Entry entry = entries.get(index);
+        // A retry reopens a finished rollout, whose result stands until it has another one.
+        boolean isRetried =
+                (entry.wasGood() || entry.state() == State.STOPPED)
+                        && (verdict == State.CANDIDATE || verdict == State.FAILING);
+        if (isRetried || entry.state() == verdict || lastIndex(Entry::byRevert) > index) {
+            return this;
+        }
+        boolean isPartial =
+                verdict == State.GOOD
+                        && stopped().filter(each -> !each.equals(entry)).isPresent()
+                        && leftAgentsOut.getAsBoolean();
+        List<Entry> next = new ArrayList<>(entries);
+        next.set(index, entry.with(isPartial ? State.CANDIDATE : verdict));
+        // Later revisions that needed no rollout have the same change.
+        while (entry.wasGood()
+                && index + 1 < next.size()
+                && next.get(index + 1).rollout().isEmpty()) {
+            next.remove(index + 1);
+        }
+        return new FleetRevisions(fleet, next, pin);
+    }
+
+    /** After a revision that needed no rollout. */
+    public FleetRevisions settled(String revision, Instant at) {
+        if (isSettled(revision)) {
+            return this;
+        }
+        int kept = lastIndex(each -> each.rollout().isPresent()) + 1;
+        return plus(
+                entries.subList(0, kept),
+                new Entry(revision, fleet, State.GOOD, Optional.empty(), false, at));
+    }
+
+    public boolean isSettled(String revision) {
+        return sinceGood().isEmpty()
+                && good().filter(each -> !each.byRevert() && each.revision().equals(revision))
+                        .isPresent();
+    }
+
+    /** With a revision that an earlier release found good, which it did even after a revert. */
+    public FleetRevisions imported(String revision, Instant at) {
+        return last(each -> each.wasGood() && each.revision().equals(revision)).isPresent()
+                ? this
+                : settled(revision, at);
+    }
+
+    /** After the request for a revert, whatever becomes of its rollout. */
+    public FleetRevisions reverted(UUID id, String to, Instant at) {
+        if (isReverted() && sinceGood().isEmpty() && entries.getLast().revision().equals(to)) {
+            return this;
+        }
+        List<Entry> next = new ArrayList<>(entries);
+        next.subList(
+                        lastIndex(each -> each.wasGood() && each.revision().equals(to)) + 1,
+                        next.size())
+                .replaceAll(each -> each.wasGood() ? each.with(State.REVERTED) : each);
+        return plus(next, new Entry(to, nameIn(to), State.GOOD, Optional.of(id), true, at));
+    }
+
+    /** An empty pin ends it. Reverted revisions stay bad until a rollout of theirs completes. */
+    public FleetRevisions withPin(Optional<Pin> next) {
+        return new FleetRevisions(fleet, entries, next);
+    }
+
+    /** The record of a fleet that replaces this one; {@code pinId} names its own revert. */
+    public FleetRevisions renamed(String name, UUID pinId) {
+        return new FleetRevisions(name, entries, pin.map(each -> each.inheritedBy(name, pinId)));
+    }
+
+    /** With another revision that stands for the stopped change. */
+    public FleetRevisions withStopped(String revision) {
+        List<Entry> next = new ArrayList<>(entries);
+        stopped()
+                .ifPresent(stop ->
+                        next.set(
+                                next.indexOf(stop),
+                                new Entry(
+                                        revision,
+                                        fleet,
+                                        stop.state(),
+                                        stop.rollout(),
+                                        false,
+                                        stop.at())));
+        return new FleetRevisions(fleet, next, pin);
+    }
+
+    /**
+     * Of what precedes the last ten rollouts, it keeps only the entries that still decide
+     * something.
+     */
+    private FleetRevisions plus(List<Entry> earlier, Entry entry) {
+        List<Entry> all = Stream.concat(earlier.stream(), Stream.of(entry)).toList();
+        int first =
+                all.reversed().stream()
+                        .filter(each -> each.rollout().isPresent())
+                        .skip(MAX_ROLLOUTS - 1)
+                        .findFirst()
+                        .map(all::indexOf)
+                        .orElse(0);
+        FleetRevisions old = new FleetRevisions(fleet, all.subList(0, first), pin);
+        List<Entry> next = new ArrayList<>(all);
+        next.subList(0, first)
+                .retainAll(
+                        Stream.of(
+                                        old.good(),
+                                        old.stopped(),
+                                        old.sinceGood().stream()
+                                                .filter(each -> each.state() == State.FAILING)
+                                                .findFirst())
+                                .flatMap(Optional::stream)
+                                .toList());
+        return new FleetRevisions(fleet, next, pin);
+    }
+
+    private Optional<Entry> last(Predicate<Entry> test) {
+        return entries.reversed().stream().filter(test).findFirst();
+    }
+
+    private int lastIndex(Predicate<Entry> test) {
+        return last(test).map(entries::lastIndexOf).orElse(-1);
+    }
+}

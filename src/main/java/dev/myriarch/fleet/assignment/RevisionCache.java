@@ -1,0 +1,175 @@
+package dev.myriarch.fleet.assignment;
+
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.parse.RepositoryParser;
+import dev.myriarch.lib.base.Coalesced;
+import dev.myriarch.platform.cluster.BusEvent;
+import dev.myriarch.platform.cluster.EventBus;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The {@link RevisionStore} in the memory of a replica, so that agents that enroll together share
+ * one query and one parse. Members of a fleet need only the pins. Thread-safe: one caller fills the
+ * cache for all.
+ */
+public final class RevisionCache {
+    /** How long a lost event can leave the entries outdated. */
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
+
+    private static final int MAX_CACHED = 16;
+
+    private final RevisionStore store;
+    private final InstantSource clock;
+    private final ReentrantLock loading = new ReentrantLock();
+    private final AtomicLong changes = new AtomicLong();
+    private final Coalesced<Map<String, Pin>> loadingPins = new Coalesced<>(this::loadPins);
+    private final Map<String, Optional<Snapshot>> parsed = new ConcurrentHashMap<>();
+    private final Map<UUID, Map<ConfigHash, ConfigHash>> replaced = new ConcurrentHashMap<>();
+    private volatile Optional<Map<String, Pin>> pins = Optional.empty();
+    private volatile Optional<Cached> cached = Optional.empty();
+
+    private record Cached(RevisionStore.State state, String askedFor, long changes, Instant at) {}
+
+    public RevisionCache(RevisionStore store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /** Keeps the cache up to date; closing the subscription ends that. */
+    public EventBus.Subscription follow(EventBus bus) {
+        return bus.subscribe(
+                "revisions",
+                BusEvent::isRare,
+                event -> {
+                    boolean missed = event instanceof BusEvent.BusReconnected;
+                    if (missed || event instanceof BusEvent.RolloutChanged) {
+                        invalidate();
+                    }
+                    if (missed || event instanceof BusEvent.FleetVersionChanged) {
+                        reloadPins();
+                    }
+                });
+    }
+
+    public void invalidate() {
+        changes.incrementAndGet();
+    }
+
+    public RevisionStore store() {
+        return store;
+    }
+
+    /** Outdated after a lost event; a caller that stores a result calls {@link #reloadPins}. */
+    public Map<String, Pin> pins() {
+        return pins.orElseGet(loadingPins);
+    }
+
+    /** The result is not older than the call. */
+    public Map<String, Pin> reloadPins() {
+        return loadingPins.get();
+    }
+
+    private Map<String, Pin> loadPins() {
+        Map<String, Pin> read = store.pins();
+        if (!pins.equals(Optional.of(read))) {
+            invalidate();
+            pins = Optional.of(read);
+        }
+        return read;
+    }
+
+    /** The history of the active revision. */
+    public AssignmentHistory before(Snapshot active) {
+        return history(active, () -> state(active.revision()), pins());
+    }
+
+    /** The history of a revision that is not applied: every agent enrolled before it. */
+    AssignmentHistory beforePreview(Snapshot candidate, Map<String, Pin> pinsThen) {
+        var then =
+                new RevisionStore.State(candidate.revision(), Instant.MAX, store.read().fleets());
+        return history(candidate, () -> then, pinsThen);
+    }
+
+    private AssignmentHistory history(
+            Snapshot evaluated, Supplier<RevisionStore.State> state, Map<String, Pin> known) {
+        return new AssignmentHistory(
+                evaluated,
+                known,
+                state,
+                revision -> once(parsed, revision, _ -> parse(revision, evaluated)),
+                rollout -> once(replaced, rollout, store::replaced));
+    }
+
+    private Optional<Snapshot> parse(String revision, Snapshot evaluated) {
+        return store.files(revision)
+                .flatMap(files -> RepositoryParser.parseStored(revision, files))
+                .map(earlier -> earlier.sharingInventoriesWith(evaluated));
+    }
+
+    private RevisionStore.State state(String revision) {
+        // Changes after this moment do not concern a caller that is already waiting.
+        long known = changes.get();
+        Instant oldest = clock.instant().minus(MAX_AGE);
+        Predicate<Cached> isFresh =
+                each ->
+                        each.changes() >= known
+                                && each.at().isAfter(oldest)
+                                && (each.askedFor().equals(revision)
+                                        || each.state().revision().equals(revision));
+        return orLoad(() -> cached.filter(isFresh), () -> load(revision)).state();
+    }
+
+    private Cached load(String revision) {
+        long known = changes.get();
+        Instant at = clock.instant();
+        Cached read = new Cached(store.read(), revision, known, at);
+        // A revision whose files were missing may have been applied again.
+        parsed.values().removeIf(Optional::isEmpty);
+        cached = Optional.of(read);
+        return read;
+    }
+
+    private <K, V> V once(Map<K, V> cache, K key, Function<K, V> source) {
+        return orLoad(
+                () -> Optional.ofNullable(cache.get(key)),
+                () -> {
+                    cache.keySet().stream()
+                            .filter(each -> !isPinned(each))
+                            .skip(MAX_CACHED - 1)
+                            .toList()
+                            .forEach(cache::remove);
+                    return cache.computeIfAbsent(key, source);
+                });
+    }
+
+    private boolean isPinned(Object revision) {
+        return pins().values().stream()
+                .anyMatch(pin ->
+                        revision.equals(pin.revision())
+                                || revision.equals(pin.reverted().revision()));
+    }
+
+    private <V> V orLoad(Supplier<Optional<V>> lookup, Supplier<V> load) {
+        return lookup.get()
+                .orElseGet(() -> {
+                    loading.lock();
+                    try {
+                        return lookup.get().orElseGet(load);
+                    } finally {
+                        loading.unlock();
+                    }
+                });
+    }
+}

@@ -1,0 +1,75 @@
+package dev.myriarch.fleet.assignment;
+
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.platform.audit.AuditEvent;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** The revisions and pins of fleets, and the files of those revisions. Thread-safe. */
+public interface RevisionStore {
+    /**
+     * @param revision the applied one; empty before the first
+     * @param fleets without their pins; a deleted fleet stays while another may take its place
+     */
+    record State(String revision, Instant appliedAt, Map<String, FleetRevisions> fleets) {
+        public FleetRevisions of(String fleet) {
+            return fleets.getOrDefault(fleet, FleetRevisions.none(fleet));
+        }
+    }
+
+    /** It includes every decision so far, also those of replicas of earlier releases. */
+    State read();
+
+    /** By fleet; without released ones. */
+    Map<String, Pin> pins();
+
+    /**
+     * Stores the entries of these fleets and the pins that they have, keeps the files of the
+     * applied revision, and deletes unused files.
+     *
+     * @return false when the applied revision or the entries of one of the fleets are not as {@code
+     *     read}
+     */
+    boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records);
+
+    /**
+     * @param release the audit entry of an update that ends the pin; otherwise none
+     * @return false when the fleet's pin is no longer {@code expected}
+     */
+    boolean update(Pin expected, Pin next, List<AuditEvent> release, Instant now);
+
+    /**
+     * Those of the fleets for which the applied revision is good without a rollout: no rollout is
+     * live, no agent waits for the revision, and not all have rejected it. After a stop, one of its
+     * targets must be assigned something else, because a fleet whose agents were deleted has no
+     * waiting agent either.
+     */
+    List<String> settled(List<FleetRevisions> fleets);
+
+    /** The agents of a fleet, by ID. */
+    List<AgentId> members(String fleet);
+
+    /** The agents that have left the fleet and still have its configuration. */
+    List<AgentId> formerMembers(String fleet);
+
+    /** Whether an agent of the rollout's fleet is assigned a configuration that it brought. */
+    boolean isAssigned(UUID rollout);
+
+    /** The revisions whose files are kept. */
+    Set<String> keptRevisions();
+
+    /** Empty when they are not kept. */
+    Optional<List<RepositoryFile>> files(String revision);
+
+    /**
+     * By new configuration, the one that the rollout replaces, where all its agents had the same.
+     * At most 1,000, the most common first.
+     */
+    Map<ConfigHash, ConfigHash> replaced(UUID rollout);
+}

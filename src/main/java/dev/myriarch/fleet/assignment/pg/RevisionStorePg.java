@@ -1,0 +1,228 @@
+package dev.myriarch.fleet.assignment.pg;
+
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RevisionStore;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Row;
+import dev.myriarch.platform.audit.AuditEvent;
+import dev.myriarch.platform.audit.AuditLog;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Revisions, pins and kept files, and what agents and targets show of them. Thread-safe. */
+public final class RevisionStorePg implements RevisionStore {
+    /** As the index {@code agents_open_configs} has it, without agents that cannot be rendered. */
+    public static final String WAITING =
+            """
+            a.assigned_config_hash IS NOT NULL AND a.fleet_name IS NOT NULL
+              AND a.assigned_config_hash IS DISTINCT FROM a.desired_config_hash AND a.assignment_error = ''\
+            """;
+
+    /** As the index {@code rollouts_unrecorded} has it. */
+    public static final String UNRECORDED =
+            "kind = 'config' AND purpose <> 'restart' AND recorded_at IS DISTINCT FROM updated_at";
+
+    private static final String STATUS =
+            """
+            SELECT applied_revision, applied_at, (SELECT min(created_at) FROM rollouts WHERE %s) IS NOT NULL
+              OR EXISTS (SELECT FROM fleet_baselines WHERE good_revision <> recorded_revision) AS unrecorded
+            FROM gitops_status
+            """
+                    .formatted(UNRECORDED);
+
+    private static final String SETTLED =
+            """
+            SELECT f.fleet FROM unnest(?::text[], ?::text[]) AS f (fleet, stopped) WHERE CASE
+              WHEN (SELECT true FROM rollouts r WHERE r.fleet = f.fleet AND r.kind = 'config' AND r.purpose <> 'restart'
+                AND r.status IN ('pending', 'running', 'waiting_approval', 'paused', 'failed', 'rolling_back')) THEN false
+              WHEN (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND %s LIMIT 1) THEN false
+              WHEN (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND a.config_sync = 'in_sync' LIMIT 1) IS NULL
+                AND (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND a.config_sync = 'failed' LIMIT 1) THEN false
+              ELSE f.stopped IS NULL OR (SELECT true FROM rollout_targets t WHERE t.rollout_id = f.stopped::uuid
+                AND (SELECT a.fleet_name = f.fleet AND a.assigned_config_hash <> t.to_ref
+                  FROM agents a WHERE a.id = t.agent_id) LIMIT 1) END
+            """
+                    .formatted(WAITING);
+
+    /** A set operation, because a join on stale statistics could read the fleet for each target. */
+    private static final String ASSIGNED =
+            """
+            SELECT to_ref FROM rollout_targets WHERE rollout_id = ?
+            INTERSECT SELECT assigned_config_hash FROM agents
+              WHERE fleet_name = (SELECT fleet FROM rollouts WHERE id = ?)
+            LIMIT 1
+            """;
+
+    /** What moved agents brought from another fleet is not for the new agents of this one. */
+    private static final String REPLACED =
+            """
+            SELECT pair.to_ref, pair.from_ref
+            FROM (SELECT rollout_id, to_ref, min(from_ref) AS from_ref FROM rollout_targets
+              WHERE rollout_id = ? AND from_ref NOT IN ('', to_ref) GROUP BY rollout_id, to_ref
+              HAVING min(from_ref) = max(from_ref) ORDER BY count(*) DESC, to_ref LIMIT 1000) pair
+            JOIN rollouts r ON r.id = pair.rollout_id
+            JOIN rendered_configs earlier ON earlier.hash = pair.from_ref
+            JOIN rendered_configs later ON later.hash = pair.to_ref
+            WHERE earlier.fleet IN (r.fleet, later.fleet)
+            """;
+
+    /** The lock under which a revision is applied; it also keeps two writers apart. */
+    private static final String LOCK = "SELECT applied_revision FROM gitops_status FOR UPDATE";
+
+    private static final String MEMBERS = "SELECT id FROM agents WHERE fleet_name = ? ORDER BY id";
+
+    private static final String FORMER_MEMBERS =
+            "SELECT id FROM agents WHERE desired_fleet = ? AND fleet_name IS DISTINCT FROM desired_fleet";
+
+    private final Database database;
+    private final Function<Database, AuditLog> audit;
+    private final Consumer<Database> recorder;
+
+    /**
+     * @param audit creates the audit log on the database of a transaction
+     * @param recorder records, in a transaction, what replicas of earlier releases have decided
+     */
+    public RevisionStorePg(
+            Database database, Function<Database, AuditLog> audit, Consumer<Database> recorder) {
+        this.database = database;
+        this.audit = audit;
+        this.recorder = recorder;
+    }
+
+    private record Status(String revision, Instant appliedAt, boolean unrecorded) {
+        Status(Row row) {
+            this(
+                    row.optionalText("applied_revision").orElse(""),
+                    row.optionalInstant("applied_at").orElse(Instant.EPOCH),
+                    row.bool("unrecorded"));
+        }
+    }
+
+    @Override
+    public State read() {
+        Status status = database.one(STATUS, Jdbc.Binder.NONE, Status::new).orElseThrow();
+        if (status.unrecorded()) {
+            boolean _ =
+                    database.inTransaction(transaction -> {
+                        recorder.accept(transaction);
+                        return true;
+                    });
+        }
+        return new State(status.revision(), status.appliedAt(), FleetRevisionsPg.read(database));
+    }
+
+    @Override
+    public Map<String, Pin> pins() {
+        return PinsPg.read(database);
+    }
+
+    @Override
+    public boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records) {
+        List<String> names = changed.stream().map(FleetRevisions::fleet).toList();
+        return database.inTransaction(transaction -> {
+            var applied =
+                    transaction.list(
+                            LOCK, Jdbc.Binder.NONE, row -> row.optionalText("applied_revision"));
+            if (!applied.contains(Optional.of(read.revision()))
+                    || !FleetRevisionsPg.lock(transaction, names).values().stream()
+                            .allMatch(stored -> stored.equals(read.of(stored.fleet())))) {
+                return false;
+            }
+            FleetRevisionsPg.write(transaction, changed);
+            changed.forEach(each -> each.pin().ifPresent(pin -> PinsPg.create(transaction, pin)));
+            KeptRevisionsPg.keepApplied(transaction, read.revision());
+            records.forEach(audit.apply(transaction)::record);
+            return true;
+        });
+    }
+
+    @Override
+    public boolean update(Pin expected, Pin next, List<AuditEvent> release, Instant now) {
+        return database.inTransaction(transaction -> {
+            boolean hit = PinsPg.update(transaction, expected, next, release, now);
+            if (hit) {
+                release.forEach(audit.apply(transaction)::record);
+            }
+            return hit;
+        });
+    }
+
+    @Override
+    public List<String> settled(List<FleetRevisions> fleets) {
+        List<String> names = fleets.stream().map(FleetRevisions::fleet).toList();
+        List<Optional<String>> stopped =
+                fleets.stream()
+                        .map(each -> each.stopped().filter(stop -> !stop.revision().isEmpty()))
+                        .map(stop ->
+                                stop.flatMap(FleetRevisions.Entry::rollout).map(UUID::toString))
+                        .toList();
+        return fleets.isEmpty()
+                ? List.of()
+                : database.list(
+                        SETTLED,
+                        parameters -> parameters.texts(names).optionalTexts(stopped),
+                        row -> row.text("fleet"));
+    }
+
+    @Override
+    public List<AgentId> members(String fleet) {
+        return agents(MEMBERS, fleet);
+    }
+
+    @Override
+    public List<AgentId> formerMembers(String fleet) {
+        return agents(FORMER_MEMBERS, fleet);
+    }
+
+    private List<AgentId> agents(String sql, String fleet) {
+        return database.list(
+                sql, parameters -> parameters.text(fleet), row -> new AgentId(row.uuid("id")));
+    }
+
+    @Override
+    public boolean isAssigned(UUID rollout) {
+        return database.one(
+                        ASSIGNED,
+                        parameters -> parameters.uuid(rollout).uuid(rollout),
+                        row -> row.text("to_ref"))
+                .isPresent();
+    }
+
+    @Override
+    public Set<String> keptRevisions() {
+        return KeptRevisionsPg.names(database);
+    }
+
+    @Override
+    public Optional<List<RepositoryFile>> files(String revision) {
+        return KeptRevisionsPg.files(database, revision);
+    }
+
+    @Override
+    public Map<ConfigHash, ConfigHash> replaced(UUID rollout) {
+        return toMap(
+                database.list(
+                        REPLACED,
+                        parameters -> parameters.uuid(rollout),
+                        row ->
+                                Map.entry(
+                                        new ConfigHash(row.text("to_ref")),
+                                        new ConfigHash(row.text("from_ref")))));
+    }
+
+    private static <K, V> Map<K, V> toMap(List<Map.Entry<K, V>> entries) {
+        return entries.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

@@ -1,0 +1,255 @@
+package dev.myriarch.delivery.revert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.myriarch.delivery.preview.Preview;
+import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.fleet.assignment.RevisionChoice;
+import dev.myriarch.testing.TestRepository;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A reverted change comes back only when an operator asks for it. */
+class RevertedChangePgTest {
+    private static final String TWO_PEOPLE =
+            RevertLab.APPROVAL + "approval: {differentPerson: true}\n";
+
+    private final RevertLab lab = new RevertLab();
+    private final FleetInDatabase fleet = lab.fleet();
+
+    @AfterEach
+    void close() {
+        lab.close();
+    }
+
+    @Test
+    void revertedRevisionIsNotGoodWhenAFailingFixReplacesTheRevert() {
+        lab.finishBad(RevertLab.APPROVAL);
+        lab.revert("", false);
+        lab.apply();
+        assertThat(fleet.choice(lab.offers().indexOf("good")).source())
+                .isEqualTo(RevisionChoice.Source.PINNED);
+        assertThat(fleet.choice(lab.offers().indexOf("bad")).source())
+                .isEqualTo(RevisionChoice.Source.NONE);
+
+        lab.commit("r3", "worse");
+        fleet.refused(lab.offers().indexOf("worse"), "invalid");
+        lab.run();
+        lab.enroll(3);
+
+        assertThat(lab.pin()).isEmpty();
+        assertThat(lab.offers()).endsWith("good");
+        assertThat(lab.plan("").to()).contains("r1");
+        assertThat(fleet.choice(3).message(true))
+                .contains("failed or was stopped", "last good revision r1");
+    }
+
+    @Test
+    void failingRevertPausesAlthoughThePolicyRollsBack() {
+        lab.finishBad(RevertLab.WAVES + "onFailure: rollback\n");
+        lab.revert("", false);
+        int canary = lab.offers().indexOf("good");
+        fleet.applied(canary);
+        lab.run();
+        lab.run();
+
+        fleet.refused((canary + 1) % 3, "cannot start");
+        lab.run();
+
+        assertThat(lab.status()).isEqualTo(RolloutStatus.PAUSED);
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "joining: waves\n"})
+    void pinAndRevisionsFollowRenamesUntilAFix(String joining) {
+        revertBad(RevertLab.WAVES + joining);
+        int host = 3;
+        for (String name : List.of("g", "h", "f", "g")) {
+            lab.rename(name);
+            lab.select("{matchExpressions: [{key: %s, operator: DoesNotExist}]}".formatted(name));
+            TestRepository renamed = lab.repository("bad", "");
+            Preview plan = fleet.previewer().of(renamed.snapshot("next"), _ -> Optional.empty());
+            assertThat(plan.pins()).extracting(each -> each.pin().fleet()).containsExactly(name);
+            assertThat(plan.fleets()).allMatch(each -> each.changed() == 0);
+
+            fleet.activate("r" + host, renamed);
+            // Before the leader has moved the pin, and after it.
+            lab.enroll(host++);
+            lab.run();
+            lab.enroll(host++);
+
+            assertThat(lab.offers()).containsOnly("good");
+            assertThat(fleet.rollouts().live()).isEmpty();
+            assertThat(fleet.fleetContext().revisions().pins()).containsOnlyKeys(name);
+        }
+
+        lab.commit("fix", "fixed");
+        lab.finish();
+        assertThat(lab.offers()).containsOnly("fixed");
+        lab.revert("", false);
+        lab.finish();
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @Test
+    void revertUnderWayKeepsItsWavesThroughARename() {
+        lab.finishBad(RevertLab.APPROVAL);
+        lab.revert("", false);
+        lab.apply();
+
+        lab.rename("g");
+        lab.commit("r3", "bad");
+        lab.apply();
+
+        assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
+        assertThat(lab.offers()).containsOnlyOnce("bad");
+        lab.finish();
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @Test
+    void renameWithAFixEndsThePinAndHasWaves() {
+        revertBad(RevertLab.WAVES);
+
+        lab.rename("g");
+        lab.commit("r3", "fixed");
+
+        assertThat(fleet.fleetContext().revisions().pins()).isEmpty();
+        assertThat(lab.offers()).containsExactlyInAnyOrder("fixed", "good", "good");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"f", "g"})
+    void pinOutlastsACommitWithoutTheFleet(String name) {
+        revertBad(RevertLab.WAVES);
+        lab.commit("r3", TestRepository.empty().blueprint("b", TestRepository.MINIMAL_CONFIG));
+
+        lab.rename(name);
+        lab.commit("r4", "bad");
+        lab.enroll(3);
+
+        assertThat(lab.pin()).isPresent();
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"required: true", "default: none"})
+    void onlyHostsThatThePinnedRevisionDoesNotKnowUseTheCurrentInventory(String parameter) {
+        lab.commit("r1", inventory("good", parameter, "a"));
+        lab.enroll(0);
+        lab.commit("r2", inventory("bad", parameter, "a"));
+        lab.finish();
+        lab.revert("", false);
+        lab.finish();
+
+        lab.commit("r3", inventory("bad", parameter, "held", "b"));
+        lab.enroll(1);
+        lab.finish();
+
+        assertThat(lab.offers()).containsExactly("good-a", "good-b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"required: true, good-b", "default: none, good-none"})
+    void entryOfTheRevertedCommitStaysOnlyForAHostThatNeedsIt(String parameter, String expected) {
+        lab.commit("r1", inventory("good", parameter, "a"));
+        lab.enroll(0);
+        lab.commit("r2", inventory("bad", parameter, "a", "b", "b"));
+        lab.enroll(1);
+        lab.finish();
+
+        lab.revert("", false);
+        lab.finish();
+        lab.enroll(2);
+
+        assertThat(lab.offers()).containsExactly("good-a", expected, expected);
+    }
+
+    @Test
+    void neitherTheAuthorsOfWhatAnUnpinReleasesNorWhoUnpinsCanApprove() {
+        unpinAfterAnotherCommit("user:eve");
+
+        for (String person : List.of("user:ada", "user:bob")) {
+            assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, person))
+                    .hasMessageContaining("you wrote the commit");
+        }
+        assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:eve"))
+                .hasMessageContaining("you unpinned the fleet");
+        lab.enroll(3);
+        assertThat(lab.offers()).endsWith("good");
+        lab.finish();
+        assertThat(lab.offers()).containsOnly("bad");
+
+        for (String person : List.of("user:eve", "user:ada")) {
+            lab.commit("for-" + person, person);
+            lab.apply();
+            lab.act(OperatorAction.APPROVE, person);
+            lab.finish();
+        }
+    }
+
+    @Test
+    void unpinWithATokenBlocksApprovalsUntilAnAbort() {
+        unpinAfterAnotherCommit("token:1");
+        assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:eve"))
+                .hasMessageContaining("unpinned with a token");
+
+        lab.act(OperatorAction.ABORT, "user:eve");
+        lab.commit("r4", "next");
+        lab.apply();
+
+        assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:ada"))
+                .hasMessageContaining("you wrote the commit");
+        lab.finish();
+    }
+
+    private void unpinAfterAnotherCommit(String by) {
+        fleet.author(Optional.of("user:ada@example.com"));
+        revertBad(TWO_PEOPLE);
+        fleet.author(Optional.of("user:bob@example.com"));
+        lab.commit("r3", "bad");
+        new FleetReverts(fleet.fleetContext()).unpin("f", by, "");
+        lab.run();
+        lab.apply();
+    }
+
+    private void revertBad(String policy) {
+        lab.finishBad(policy);
+        lab.revert("", false);
+        lab.finish();
+    }
+
+    /** With an entry for each of the first hosts. */
+    private static TestRepository inventory(String mark, String parameter, String... values) {
+        String entries =
+                IntStream.range(0, values.length)
+                        .mapToObj(host ->
+                                "- {match: {host.name: host-%d}, parameters: {site: %s}}\n"
+                                        .formatted(host, values[host]))
+                        .collect(Collectors.joining());
+        String config =
+                TestRepository.MINIMAL_CONFIG
+                        + "extensions: {pprof: {save_to_file: \"<%s-[[ .params.site ]]>\", block_profile_fraction: %d}}\n"
+                                .formatted(mark, mark.length());
+        return TestRepository.empty()
+                .object("RolloutPolicy", "default", RevertLab.WAVES + "healthWait: 1s")
+                .object(
+                        "Blueprint",
+                        "b",
+                        "parameters: [{name: site, type: string, %s}]\nconfig:\n%s"
+                                .formatted(parameter, config.indent(2)))
+                .object("Inventory", "i", "entries:\n" + entries)
+                .object("Fleet", "f", "selector: {}\nblueprint: b");
+    }
+}
