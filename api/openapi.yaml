@@ -3110,6 +3110,10 @@ components:
           items: {$ref: "#/components/schemas/FleetCounts"}
         unassigned: {type: integer, format: int64, description: Collectors without a fleet}
         activeRollouts: {type: array, items: {$ref: "#/components/schemas/RolloutSummary"}}
+        heldRevisions:
+          type: object
+          description: By pinned fleet, the latest revision that its pin holds back
+          additionalProperties: {type: string}
         regressions:
           type: array
           description: Completed rollouts with an open regression

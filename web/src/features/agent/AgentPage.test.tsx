@@ -38,6 +38,15 @@ describe('the page of an agent', () => {
     expect(log.closest('details')?.open).toBe(false);
   });
 
+  it('says which revision the agent gets, and why', async () => {
+    const api = await startApi();
+    for (const agent of api.state.agents.values()) {
+      agent.detail.revisionChoice = { source: 'pinned', message: 'fleet gateways is pinned' };
+    }
+    show(api, 'gw-fra-003');
+    expect(await screen.findByText('Fleet gateways is pinned.')).toBeDefined();
+  });
+
   it('shows attributes with their source and links to agents that share them', async () => {
     show(await startApi(), 'gw-fra-003');
     const row = await screen.findByRole('row', { name: /labels\.tier/ });

@@ -5,6 +5,7 @@ import { commitListQuery } from '../../shared/api/queries/commits';
 import { fleetQuery } from '../../shared/api/queries/fleets';
 import type { AgentDetail } from '../../shared/api/types';
 import { assertNever } from '../../shared/lib/assertNever';
+import { sentence } from '../../shared/lib/sentence';
 import type { Tone } from '../../shared/lib/status';
 import { CommitLink } from '../../shared/ui/CommitLink';
 import { EmptyState } from '../../shared/ui/EmptyState';
@@ -21,7 +22,12 @@ import { Collapsed, ReportedError } from './ReportedError';
 /** The way of a configuration from Git to the collector, and where it stands. */
 export function ConfigSteps({ agent }: { agent: AgentDetail }) {
   const { assignment, effectiveConfigHash, kind, id } = agent.agent;
-  if (agent.configSync === 'none' && !assignment.desiredConfigHash && !effectiveConfigHash) {
+  if (
+    agent.configSync === 'none' &&
+    !assignment.desiredConfigHash &&
+    !effectiveConfigHash &&
+    !agent.revisionChoice
+  ) {
     return (
       <Panel title="Configuration">
         <EmptyState icon="file" title="No configuration assigned">
@@ -88,15 +94,17 @@ function Origin({ fleet }: { fleet: string }) {
 function Desired({ agent }: { agent: AgentDetail }) {
   const { desiredConfigHash, assignedConfigHash } = agent.agent.assignment;
   const current = desiredConfigHash === assignedConfigHash;
+  const why = agent.revisionChoice && <p>{sentence(agent.revisionChoice.message)}.</p>;
   if (!desiredConfigHash)
     return (
       <Step tone="unknown" name="Desired">
-        nothing yet
+        {why ?? 'nothing yet'}
       </Step>
     );
   return (
     <Step tone={current ? 'ok' : 'waiting'} name="Desired">
-      {current ? 'in sync' : 'an earlier configuration; the new one is waiting for rollout'}
+      {why ??
+        (current ? 'in sync' : 'an earlier configuration; the new one is waiting for rollout')}
     </Step>
   );
 }

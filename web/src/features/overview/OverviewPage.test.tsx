@@ -107,6 +107,12 @@ describe('what needs attention', () => {
     ]);
   });
 
+  it('lists a pinned fleet that holds back a commit', () => {
+    expect(itemsOf({ ...WELL, heldRevisions: { web: 'd4e5f6a7' } })).toMatchObject([
+      { text: 'Fleet web is pinned and holds back revision d4e5f6a', to: '/fleets/web' },
+    ]);
+  });
+
   it('lists a completed rollout with a regression', () => {
     const rollout = {
       id: 'r1',

@@ -58,6 +58,17 @@ export function rolloutItems(rollouts: readonly RolloutSummary[]): Item[] {
   });
 }
 
+function pinItem([fleet, revision]: [string, string]): Item {
+  return {
+    id: `pin ${fleet}`,
+    tone: 'attention',
+    text: `Fleet ${fleet} is pinned and holds back revision ${revision.slice(0, 7)}`,
+    details: 'Undo the reverted change in Git, or unpin the fleet.',
+    to: `/fleets/${encodeURIComponent(fleet)}`,
+    link: 'Open fleet',
+  };
+}
+
 /** What is wrong with agents, the useful half of the text first. */
 function textsOf({
   state,
@@ -118,12 +129,16 @@ function troubleItem(trouble: Trouble): Item {
 
 /** What somebody has to look at, most urgent first. */
 export function itemsOf(
-  stats: Pick<Stats, 'facets' | 'troubles' | 'activeRollouts' | 'regressions' | 'gitopsStatus'>,
+  stats: Pick<
+    Stats,
+    'facets' | 'troubles' | 'activeRollouts' | 'regressions' | 'heldRevisions' | 'gitopsStatus'
+  >,
 ): Item[] {
   const offline = countOf(stats.facets, 'state', 'offline');
   return [
     ...rolloutItems([...(stats.regressions ?? []), ...stats.activeRollouts]),
     ...gitopsItem(stats.gitopsStatus),
+    ...Object.entries(stats.heldRevisions ?? {}).map(pinItem),
     ...stats.troubles.map(troubleItem),
     ...(offline > 0
       ? [

@@ -360,6 +360,14 @@ public final class RolloutCapability implements Capability {
         return reverts.pin(fleet);
     }
 
+    Map<String, String> heldRevisions(FleetScope scope) {
+        return core.repository()
+                .snapshot()
+                .current()
+                .map(active -> core.repository().revisions().before(active).heldRevisions(scope))
+                .orElse(Map.of());
+    }
+
     /** How changes come to a fleet. */
     FleetHandlers.Policies policies(Fleet fleet, FleetScope scope) {
         return new FleetHandlers.Policies(

@@ -93,6 +93,7 @@ public final class SystemCapability implements Capability {
                                 shared(sources.fleets()::counts),
                                 sources.rollouts()::live,
                                 sources.rollouts()::regressed,
+                                sources.rollouts()::heldRevisions,
                                 sources.gitops().overview()::status),
                         core.clock());
         filters = new SavedFilterHandlers(new SavedFilterStorePg(core.database()), core.clock());

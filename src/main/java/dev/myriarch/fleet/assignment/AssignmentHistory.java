@@ -3,11 +3,13 @@ package dev.myriarch.fleet.assignment;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.FleetScope;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +27,16 @@ public record AssignmentHistory(
     /** Empty when the fleet follows the evaluated revision. */
     public Optional<Pin> pin(String fleet) {
         return Optional.ofNullable(pins.get(fleet)).filter(Pin::holds);
+    }
+
+    /** By pinned fleet, the latest revision that its pin holds back. */
+    public Map<String, String> heldRevisions(FleetScope scope) {
+        return evaluated.fleets().stream()
+                .map(Fleet::name)
+                .filter(scope::sees)
+                .flatMap(fleet -> pin(fleet).stream())
+                .filter(pin -> !pin.reverted().checked().equals(pin.reverted().revision()))
+                .collect(Collectors.toMap(Pin::fleet, pin -> pin.reverted().checked()));
     }
 
     public FleetRevisions of(String fleet) {
@@ -65,6 +77,7 @@ public record AssignmentHistory(
     }
 
     Optional<FleetSource> reverted(Pin pin) {
-        return source(pin.reverted().revision(), pin.reverted().declaredAs(), pin.fleet());
+        return source(pin.reverted().revision(), pin.reverted().declaredAs(), pin.fleet())
+                .map(each -> each.pinned(evaluated, each.revision(), pin.request().at()));
     }
 }

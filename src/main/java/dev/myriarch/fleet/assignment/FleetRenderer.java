@@ -121,14 +121,27 @@ public final class FleetRenderer {
         if (good.isEmpty() || bad.isEmpty()) {
             return new Verdict.Stays(List.of());
         }
+        // A template can put the fleet's name into a bad value, and a rename does not fix that.
+        return Stream.of(pin.fleet(), bad.get().fleet().name())
+                .distinct()
+                .map(name -> compare(good.get(), bad.get(), next.get(), name, membersOf))
+                .filter(Verdict.Stays.class::isInstance)
+                .findFirst()
+                .orElseGet(Verdict.Ends::new);
+    }
+
+    private Verdict compare(
+            FleetSource good, FleetSource bad, FleetSource next, String name, String membersOf) {
         Set<List<ConfigHash>> compared = new HashSet<>();
         for (Iterator<Agent> members = members(membersOf).iterator(); members.hasNext(); ) {
             Agent agent = members.next();
-            if (!(render(good.get(), agent) instanceof RenderResult.Rendered before)
-                    || !(render(bad.get(), agent) instanceof RenderResult.Rendered reverted)) {
+            if (!(render(good, agent) instanceof RenderResult.Rendered before)
+                    || !(render(bad, agent) instanceof RenderResult.Rendered reverted)) {
                 continue;
             }
-            if (!(render(next.get(), agent) instanceof RenderResult.Rendered later)) {
+            if (!(next.revision()
+                            .renderAs(name, next.fleet(), next.context(agent, components.of(agent)))
+                    instanceof RenderResult.Rendered later)) {
                 return new Verdict.Stays(List.of());
             }
             if (compared.add(List.of(before.hash(), reverted.hash(), later.hash()))) {

@@ -165,6 +165,11 @@ class RevertScenarioTest {
                     () ->
                             ApiClient.text(api.get("/fleets/edge"), "status.pin.heldRevision")
                                     .equals(unrelated));
+            assertThat(ApiClient.text(api.get("/stats/overview"), "heldRevisions.edge"))
+                    .isEqualTo(unrelated);
+            Value agent = api.get("/agents/" + ApiClient.text(api.get("/agents"), "items.0.id"));
+            assertThat(ApiClient.text(agent, "revisionChoice.source")).isEqualTo("pinned");
+            assertThat(ApiClient.text(agent, "revisionChoice.revision")).isEqualTo(good);
             Value pin = api.get("/fleets/edge").at("status").at("pin");
             assertThat(pin.at("remaining").textsOrEmpty())
                     .containsExactly("processors::batch::timeout");

@@ -7,10 +7,13 @@ import dev.myriarch.delivery.preview.Preview;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.RevisionChoice;
+import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.testing.TestRepository;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +95,10 @@ class RevertedChangePgTest {
             assertThat(lab.offers()).containsOnly("good");
             assertThat(fleet.rollouts().live()).isEmpty();
             assertThat(fleet.fleetContext().revisions().pins()).containsOnlyKeys(name);
+            AssignmentHistory history = fleet.fleetContext().revisions().before(lab.active());
+            assertThat(history.heldRevisions(FleetScope.EVERYTHING)).containsOnlyKeys(name);
+            Optional<Set<String>> other = Optional.of(Set.of("other"));
+            assertThat(history.heldRevisions(new FleetScope(other, other))).isEmpty();
         }
 
         lab.commit("fix", "fixed");
@@ -115,6 +122,20 @@ class RevertedChangePgTest {
         assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
         assertThat(lab.offers()).containsOnlyOnce("bad");
         lab.finish();
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @Test
+    void renameDoesNotFixABadValueThatContainsTheFleetName() {
+        lab.start(RevertLab.WAVES);
+        lab.commit("r2", "bad-[[ .fleet.name ]]");
+        lab.finish();
+        lab.revert("", false);
+        lab.finish();
+
+        lab.rename("g");
+        lab.commit("r3", "bad-[[ .fleet.name ]]");
+
         assertThat(lab.offers()).containsOnly("good");
     }
 
@@ -146,18 +167,19 @@ class RevertedChangePgTest {
     @ParameterizedTest
     @ValueSource(strings = {"required: true", "default: none"})
     void onlyHostsThatThePinnedRevisionDoesNotKnowUseTheCurrentInventory(String parameter) {
-        lab.commit("r1", inventory("good", parameter, "a"));
+        lab.commit("r1", inventory("good", parameter, "a", "a"));
         lab.enroll(0);
-        lab.commit("r2", inventory("bad", parameter, "a"));
+        lab.enroll(1);
+        lab.commit("r2", inventory("bad", parameter, "a", "a"));
         lab.finish();
         lab.revert("", false);
         lab.finish();
 
-        lab.commit("r3", inventory("bad", parameter, "held", "b"));
-        lab.enroll(1);
+        lab.commit("r3", inventory("bad", parameter, "held", "a", "b"));
+        lab.enroll(2);
         lab.finish();
 
-        assertThat(lab.offers()).containsExactly("good-a", "good-b");
+        assertThat(lab.offers()).containsExactly("good-a", "good-a", "good-b");
     }
 
     @ParameterizedTest
@@ -240,8 +262,8 @@ class RevertedChangePgTest {
                         .collect(Collectors.joining());
         String config =
                 TestRepository.MINIMAL_CONFIG
-                        + "extensions: {pprof: {save_to_file: \"<%s-[[ .params.site ]]>\", block_profile_fraction: %d}}\n"
-                                .formatted(mark, mark.length());
+                        + "extensions: {pprof: {save_to_file: \"<%s-[[ .params.site ]]>\"}}\n"
+                                .formatted(mark);
         return TestRepository.empty()
                 .object("RolloutPolicy", "default", RevertLab.WAVES + "healthWait: 1s")
                 .object(

@@ -297,6 +297,16 @@ public final class Snapshot {
         return renderer.render(request(fleet, agent, Map.of()), budget::isExceeded);
     }
 
+    /** The same as if the fleet had another name. */
+    public RenderResult renderAs(String name, Fleet fleet, RenderRequest.AgentContext agent) {
+        RenderRequest.FleetContext own = context(fleet, agent);
+        var renamed =
+                new RenderRequest.FleetContext(
+                        name, own.labels(), own.parameters(), own.selfTelemetry());
+        return renderer.render(
+                new RenderRequest(fleet.blueprint(), Origin.NONE, renamed, agent, Map.of()));
+    }
+
     /** The same with values that somebody typed in for a preview. */
     public RenderResult render(
             Fleet fleet, RenderRequest.AgentContext agent, Map<String, ParameterValue> overrides) {

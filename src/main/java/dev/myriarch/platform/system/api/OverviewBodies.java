@@ -44,6 +44,7 @@ final class OverviewBodies {
                 overview.fleets().apply(scope),
                 count(collectors.fleets(), ""),
                 seen(overview.rollouts().apply(scope), scope),
+                Optional.of(overview.heldRevisions().apply(scope)),
                 Optional.of(seen(overview.regressions().apply(scope), scope)),
                 gitops(gitops),
                 collectors,

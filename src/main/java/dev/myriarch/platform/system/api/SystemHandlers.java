@@ -135,5 +135,6 @@ public final class SystemHandlers {
             Function<FleetScope, List<FleetCountsDto>> fleets,
             Function<FleetScope, List<RolloutSummaryDto>> rollouts,
             Function<FleetScope, List<RolloutSummaryDto>> regressions,
+            Function<FleetScope, Map<String, String>> heldRevisions,
             Function<FleetScope, GitOpsSyncStatusDto> gitops) {}
 }
