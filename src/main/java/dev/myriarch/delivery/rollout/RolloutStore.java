@@ -109,7 +109,13 @@ public interface RolloutStore {
     record NumberedEvent(long number, RolloutEvent event) {}
 
     /** A target and the rollout that it belongs to. */
-    record LatestTarget(RolloutId rollout, RolloutStatus status, RolloutTarget target) {}
+    record LatestTarget(
+            RolloutId rollout, RolloutStatus status, boolean isRevert, RolloutTarget target) {
+        /** Of a rollout that is no revert. */
+        public LatestTarget(RolloutId rollout, RolloutStatus status, RolloutTarget target) {
+            this(rollout, status, false, target);
+        }
+    }
 
     /** One page of rollouts and how many match in all. */
     record RolloutPage(List<Rollout> items, long total) {

@@ -76,6 +76,11 @@ public record AssignmentHistory(
                 .map(each -> each.pinned(evaluated, reverted, pin.request().at()));
     }
 
+    /** The pin's fleet with its latest known selector. */
+    Optional<FleetSource> lastDeclared(Pin pin) {
+        return source(pin.reverted().checked(), pin.fleet()).or(() -> reverted(pin));
+    }
+
     Optional<FleetSource> reverted(Pin pin) {
         return source(pin.reverted().revision(), pin.reverted().declaredAs(), pin.fleet())
                 .map(each -> each.pinned(evaluated, each.revision(), pin.request().at()));

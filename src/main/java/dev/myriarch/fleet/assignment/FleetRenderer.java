@@ -66,9 +66,7 @@ public final class FleetRenderer {
         Optional<Snapshot> before =
                 history.revision(pin.reverted().checked())
                         .or(() -> history.revision(pin.reverted().revision()));
-        Optional<FleetSource> deleted =
-                history.source(pin.reverted().checked(), pin.fleet())
-                        .or(() -> history.reverted(pin));
+        Optional<FleetSource> deleted = history.lastDeclared(pin);
         return commit.fleets().stream()
                 .filter(fleet -> before.flatMap(each -> each.fleet(fleet.name())).isEmpty())
                 .filter(fleet ->

@@ -142,11 +142,12 @@ record JoiningAgent(
     private Optional<FleetRevisions> predecessor(FleetRevisions own) {
         Predicate<String> isDeleted = name -> history.evaluated().fleet(name).isEmpty();
         Optional<FleetRevisions> pinned =
-                agent.assignment()
-                        .desiredFleet()
+                Stream.of(agent.assignment().fleet(), agent.assignment().desiredFleet())
+                        .flatMap(Optional::stream)
                         .filter(isDeleted)
                         .map(history::of)
-                        .filter(each -> each.pin().isPresent());
+                        .filter(each -> each.pin().isPresent())
+                        .findFirst();
         if (pinned.isPresent() || own.good().isPresent()) {
             return pinned;
         }
@@ -159,11 +160,14 @@ record JoiningAgent(
     }
 
     private boolean selected(FleetRevisions deleted) {
-        return deleted.pin()
-                .flatMap(history::pinned)
-                .or(() -> deleted.good().flatMap(history::source))
-                .or(() -> deleted.stopped().flatMap(history::source))
-                .filter(then -> then.selects(agent))
-                .isPresent();
+        Optional<Pin> pin = deleted.pin();
+        return Stream.of(
+                        pin.flatMap(history::lastDeclared),
+                        pin.flatMap(history::pinned),
+                        deleted.good()
+                                .flatMap(history::source)
+                                .or(() -> deleted.stopped().flatMap(history::source)))
+                .flatMap(Optional::stream)
+                .anyMatch(then -> then.selects(agent));
     }
 }

@@ -58,6 +58,20 @@ class RevertedChangePgTest {
     }
 
     @Test
+    void rollbackOfAFixDoesNotUndoTheRevertThatItReplaced() {
+        lab.finishBad("onFailure: rollback\n");
+        lab.revert("", false);
+        assertThat(lab.offers()).containsOnly("good");
+
+        lab.commit("r3", "worse");
+        fleet.refused(0, "invalid");
+        lab.run();
+        lab.apply();
+
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @Test
     void failingRevertPausesAlthoughThePolicyRollsBack() {
         lab.finishBad(RevertLab.WAVES + "onFailure: rollback\n");
         lab.revert("", false);
@@ -219,6 +233,34 @@ class RevertedChangePgTest {
             lab.act(OperatorAction.APPROVE, person);
             lab.finish();
         }
+    }
+
+    @Test
+    void unpinStillCountsAfterARename() {
+        unpinAfterAnotherCommit("user:eve");
+
+        lab.rename("g");
+        lab.commit("r4", "bad");
+        lab.apply();
+
+        assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:eve"))
+                .hasMessageContaining("you unpinned the fleet");
+        assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:ada"))
+                .hasMessageContaining("you wrote the commit");
+    }
+
+    @Test
+    void renameCoversHostsThatTheFleetSelectedOnlyAfterTheRevert() {
+        lab.select("{matchExpressions: [{key: host.name, operator: NotIn, values: [host-3]}]}");
+        revertBad(RevertLab.WAVES);
+        lab.select("{}");
+        lab.commit("r3", "bad");
+
+        lab.rename("g");
+        fleet.activate("r4", lab.repository("bad", ""));
+        lab.enroll(3);
+
+        assertThat(lab.offers()).containsOnly("good");
     }
 
     @Test

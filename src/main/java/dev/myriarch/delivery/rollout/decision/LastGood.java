@@ -22,6 +22,9 @@ public final class LastGood {
         String good =
                 candidate
                         .latest()
+                        // What a revert replaced is the reverted change.
+                        .filter(latest ->
+                                !latest.isRevert() || !latest.target().refs().to().equals(offered))
                         .map(RolloutStore.LatestTarget::target)
                         .filter(target -> hasUnprovenOffer(target, offered, agent))
                         .map(target -> target.refs().from())

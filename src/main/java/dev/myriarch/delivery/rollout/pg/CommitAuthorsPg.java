@@ -55,13 +55,18 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
 
     /**
      * An unpin releases every commit since the pinned revision. It counts until another revision is
-     * good. An earlier release did not store who unpinned.
+     * good. That of a deleted fleet counts for new fleets, as after a rename. An earlier release
+     * did not store who unpinned.
      */
     private static final String UNPINNED =
             """
             SELECT DISTINCT coalesce(p.released_by, '') AS released_by, coalesce(c.author_email, '') AS emails,
-              EXISTS (SELECT FROM fleet_revisions WHERE fleet = p.fleet AND position > good.position AND state = 'stopped') AS stopped
-            FROM fleet_pins p
+              EXISTS (SELECT FROM fleet_revisions WHERE fleet = asked.fleet AND state = 'stopped'
+                AND (fleet <> p.fleet OR position > good.position)) AS stopped
+            FROM (VALUES (?::text)) AS asked (fleet)
+            JOIN fleet_pins p ON p.fleet = asked.fleet
+              OR NOT EXISTS (SELECT FROM gitops_objects WHERE kind = 'Fleet' AND name = p.fleet)
+                AND NOT EXISTS (SELECT FROM fleet_revisions WHERE fleet = asked.fleet AND state = 'good')
             JOIN LATERAL (SELECT position, by_revert FROM fleet_revisions WHERE fleet = p.fleet AND state = 'good'
               ORDER BY position DESC LIMIT 1) good ON good.by_revert
             CROSS JOIN LATERAL (SELECT p.reverted_revision AS revision
@@ -69,7 +74,7 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
                 AND id > (SELECT coalesce(max(id), 0) FROM gitops_syncs
                   WHERE result = 'applied' AND revision = p.revision AND at <= p.requested_at)) released
             LEFT JOIN gitops_commits c ON c.revision = released.revision
-            WHERE p.fleet = ? AND ? = 'config' AND p.state IN ('releasing', 'released') AND p.released_by IS DISTINCT FROM 'gitops'
+            WHERE ? = 'config' AND p.state IN ('releasing', 'released') AND p.released_by IS DISTINCT FROM 'gitops'
             """;
 
     private final Jdbc jdbc;

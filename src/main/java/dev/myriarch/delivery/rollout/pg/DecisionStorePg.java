@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.CheckTexts;
 import dev.myriarch.delivery.rollout.decision.Decision;
@@ -35,7 +36,7 @@ public final class DecisionStorePg implements DecisionStore {
     private static final String CLAIM =
             """
             UPDATE rollouts SET updated_at = GREATEST(?, updated_at + interval '1 microsecond'),
-              recorded_at = CASE WHEN ? THEN recorded_at + interval '1 microsecond' END
+              recorded_at = CASE WHEN ? AND recorded_at = updated_at THEN GREATEST(?, updated_at + interval '1 microsecond') END
             WHERE id = ? AND updated_at = ?
             """;
 
@@ -151,13 +152,15 @@ public final class DecisionStorePg implements DecisionStore {
     }
 
     private static boolean write(Jdbc transaction, Change.OfRollout of, Instant now) {
+        Instant at = isProgress(of) ? now : of.readAt();
         int claimed =
                 transaction.update(
                         CLAIM,
                         parameters ->
                                 parameters
-                                        .instant(isProgress(of) ? now : of.readAt())
+                                        .instant(at)
                                         .bool(keepsVerdict(of))
+                                        .instant(at)
                                         .uuid(of.rollout().uuid())
                                         .instant(of.readAt()));
         return claimed == 1
@@ -176,11 +179,18 @@ public final class DecisionStorePg implements DecisionStore {
                                 || each instanceof RolloutChange.SetProgress);
     }
 
-    /** Most decisions only set a time to wake up; a recorded rollout then stays recorded. */
+    /** Most decisions only start targets or set a time; a recorded rollout then stays recorded. */
     private static boolean keepsVerdict(Change change) {
         return change instanceof Change.OfRollout of
-                ? of.changes().stream().allMatch(RolloutChange.SetProgress.class::isInstance)
+                ? of.changes().stream().allMatch(DecisionStorePg::endsNothing)
                 : !(change instanceof Change.Create);
+    }
+
+    private static boolean endsNothing(RolloutChange change) {
+        return change instanceof RolloutChange.UpdateTarget(var target)
+                ? TargetStatus.OPEN.contains(target.state().status())
+                : change instanceof RolloutChange.SetProgress
+                        || change instanceof RolloutChange.NoteFlowBefore;
     }
 
     /** Checks that were decided; of those that an operator went past, the action speaks. */

@@ -281,6 +281,7 @@ public final class RolloutStorePg implements RolloutStore {
         return new LatestTarget(
                 interner.of(new RolloutId(row.uuid("rollout_id"))),
                 RolloutStatus.of(row.text("rollout_status")),
+                row.bool("is_revert"),
                 interner.target(RolloutRows.target(row)));
     }
 

@@ -165,7 +165,7 @@ final class TargetSql {
                 (SELECT o.ctid FROM rollout_targets o JOIN own ON own.id = o.rollout_id
                  WHERE o.agent_id = wanted.id ORDER BY own.created_at DESC, own.id DESC LIMIT 1)) AS place
               FROM unnest(?::uuid[]) AS wanted (id))
-            SELECT r.status AS rollout_status, %s
+            SELECT r.status AS rollout_status, r.purpose = 'revert' AS is_revert, %s
             FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
             WHERE t.ctid = ANY (ARRAY(SELECT place FROM found))
             """
