@@ -1,5 +1,7 @@
 package dev.myriarch.fleet.assignment;
 
+import dev.myriarch.fleet.assignment.ComponentRenames.Change;
+import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.lib.base.Value;
 import java.util.Collections;
 import java.util.HashSet;
@@ -11,8 +13,9 @@ import java.util.TreeSet;
 
 /**
  * Finds what a later configuration still has of a change that was reverted. A setting counts as
- * fixed when it has any other value than the bad one. Where that is ambiguous it counts as
- * remaining: an operator can unpin the fleet, but cannot undo an outage. Pure.
+ * fixed when it has any other value than the bad one. Renaming its component ({@link
+ * ComponentRenames}) or moving it ({@link MovedSettings}) is no fix. Where that is ambiguous it
+ * counts as remaining: an operator can unpin the fleet, but cannot undo an outage. Pure.
  */
 final class RevertedSettings {
     private final SortedSet<String> paths = new TreeSet<>();
@@ -21,11 +24,40 @@ final class RevertedSettings {
 
     /** Returns paths with keys joined by {@code ::}. They hold no values, so no secrets. */
     static List<String> remaining(Value good, Value bad, Value later) {
-        return List.copyOf(find("", Optional.of(good), Optional.of(bad), Optional.of(later)));
+        if (good.equals(bad) || good.equals(later)) {
+            return List.of();
+        }
+        SortedSet<String> found = new TreeSet<>(ComponentRenames.overLimit(good, bad));
+        found.addAll(ComponentRenames.overLimit(good, later));
+        found.addAll(ComponentRenames.overLimit(bad, later));
+        if (found.isEmpty()) {
+            found = afterRenames(new Change(good, bad), later);
+        }
+        if (found.isEmpty()) {
+            // The change may have included a rename, and the commit may restore only the name.
+            Value withOldIds = ComponentRenames.follow(new Change(bad, bad), good).bad();
+            found = afterRenames(new Change(good, withOldIds), later);
+        }
+        return List.copyOf(found);
+    }
+
+    private static SortedSet<String> afterRenames(Change original, Value later) {
+        Change change = ComponentRenames.follow(original, later);
+        SortedSet<String> found =
+                find(
+                        List.of(),
+                        Optional.of(change.good()),
+                        Optional.of(change.bad()),
+                        Optional.of(later));
+        if (found.isEmpty()) {
+            MovedSettings.find(change.good(), change.bad(), later)
+                    .forEach(path -> found.add(String.join("::", path)));
+        }
+        return found;
     }
 
     private static SortedSet<String> find(
-            String path, Optional<Value> good, Optional<Value> bad, Optional<Value> later) {
+            List<String> path, Optional<Value> good, Optional<Value> bad, Optional<Value> later) {
         RevertedSettings found = new RevertedSettings();
         found.compare(path, good, bad, later);
         return found.paths;
@@ -33,7 +65,7 @@ final class RevertedSettings {
 
     /** An empty value is a key that is absent. */
     private void compare(
-            String path, Optional<Value> good, Optional<Value> bad, Optional<Value> later) {
+            List<String> path, Optional<Value> good, Optional<Value> bad, Optional<Value> later) {
         if (good.equals(bad) || good.equals(later)) {
             return;
         }
@@ -41,8 +73,20 @@ final class RevertedSettings {
                 && hasKeys(bad.get())
                 && later.orElse(Value.ofNull()) instanceof Value.Mapping keys) {
             compareKeys(path, good, bad.get(), keys);
-        } else if (bad.isEmpty() || later.isEmpty() || bad.equals(later)) {
+        } else if (bad.isEmpty() || bad.equals(later)) {
             addIf(path, bad.equals(later));
+        } else if (later.isEmpty() || (hasKeys(bad.get()) && isBlank(later.get()))) {
+            // Deleting a component is a fix. Deleting a part of it restores nothing that it lost.
+            if (later.isPresent() || !isComponent(path)) {
+                compareKeys(path, good, bad.get(), Value.emptyMapping());
+                addIf(
+                        path,
+                        good.orElse(bad.get()).elementsOrEmpty().size()
+                                > bad.get().elementsOrEmpty().size());
+            }
+        } else if (isReference(later.get()) && !isReference(bad.get())) {
+            // The variable or file may hold the bad value.
+            addIf(path, true);
         } else if (isList(bad.get()) || isList(later.get())) {
             addIf(
                     path,
@@ -59,12 +103,12 @@ final class RevertedSettings {
         }
     }
 
-    private void compareKeys(String path, Optional<Value> good, Value bad, Value later) {
+    private void compareKeys(List<String> path, Optional<Value> good, Value bad, Value later) {
         Set<String> keys = new HashSet<>(bad.entriesOrEmpty().keySet());
         good.ifPresent(value -> keys.addAll(value.entriesOrEmpty().keySet()));
         for (String key : keys) {
             compare(
-                    path.isEmpty() ? key : path + "::" + key,
+                    ConfigLeaf.append(path, key),
                     good.flatMap(value -> entry(value, key)),
                     entry(bad, key),
                     entry(later, key));
@@ -89,7 +133,11 @@ final class RevertedSettings {
             if (hasKeys(element)
                     && unknown.stream()
                             .anyMatch(each ->
-                                    !find("", before, Optional.of(element), Optional.of(each))
+                                    !find(
+                                                    List.of(),
+                                                    before,
+                                                    Optional.of(element),
+                                                    Optional.of(each))
                                             .isEmpty())) {
                 return true;
             }
@@ -98,9 +146,9 @@ final class RevertedSettings {
         return without(removed, later).size() > Math.min(added.size(), unknown.size());
     }
 
-    private void addIf(String path, boolean remains) {
+    private void addIf(List<String> path, boolean remains) {
         if (remains) {
-            paths.add(path);
+            paths.add(String.join("::", path));
         }
     }
 
@@ -111,6 +159,15 @@ final class RevertedSettings {
 
     private static Optional<Value> entry(Value mapping, String key) {
         return Optional.ofNullable(mapping.entriesOrEmpty().get(key));
+    }
+
+    /** Also true for a whole section of components. */
+    private static boolean isComponent(List<String> path) {
+        return path.size() <= 2 && ComponentKind.of(path.getFirst()).isPresent();
+    }
+
+    private static boolean isReference(Value value) {
+        return value instanceof Value.Text(String text) && text.contains("${");
     }
 
     private static boolean hasKeys(Value value) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
@@ -32,6 +33,11 @@ class RevertedSettingsTest {
                     {l: [a]}              | {l: [f, a]}           | {l: [f, a, b]}                | l
                     {l: [a]}              | {l: [f, a]}           | {l: [a, b]}                   | ''
                     {l: [a, b]}           | {l: [a]}              | {l: [a, c]}                   | l
+                    {f: {x: 1, y: 1}}     | {f: {y: 1}}           | {g: {y: 1}}                   | f::x
+                    {f: {x: 1, y: 1}}     | {f: {y: 1}}           | {f: null}                     | f::x
+                    {l: [a, b]}           | {l: [a]}              | {}                            | l
+                    {a: 1}                | {a: 2}                | {a: "${env:A}"}               | a
+                    {a: 1}                | {a: "${env:B}"}       | {a: "${env:A}"}               | ''
                     {l: [a]}              | {l: [b]}              | {l: [c]}                      | ''
                     {l: [a, b]}           | {l: [b, a]}           | {l: [b, c, a]}                | l
                     {l: [a, b]}           | {l: [b, a]}           | {l: [a, c, b]}                | ''
@@ -47,7 +53,7 @@ class RevertedSettingsTest {
 
     @Test
     void unrelatedSettingNeitherHidesTheChangeNorCountsAsIt() {
-        Random random = new Random(1);
+        Random random = Seeds.random();
         for (int round = 0; round < 3000; round++) {
             Value good = tree(random, 3);
             Value bad = tree(random, 3);
@@ -87,7 +93,7 @@ class RevertedSettingsTest {
         };
     }
 
-    private static Value yaml(String text) {
+    static Value yaml(String text) {
         return YamlReader.read(text.getBytes(StandardCharsets.UTF_8), YamlLimits.defaults())
                 .getFirst()
                 .toValue();
