@@ -6134,6 +6134,7 @@ components:
         maintenanceWindows: {type: array, items: {type: object, additionalProperties: true}}
         freezes: {type: array, items: {type: object, additionalProperties: true}}
         rollbackFailedAgents: {type: boolean, description: Present if a failed agent gets its previous configuration at once}
+        joining: {type: string, description: 'Present, as `waves`, if joining agents and a fleet that was offline change in waves'}
         dataFlow: {type: object, additionalProperties: true, description: The limits of the data flow check; absent if all have their defaults}
     RolloutChangePage:
       type: object

@@ -108,12 +108,19 @@ public interface RolloutStore {
     /** Numbers grow with time. */
     record NumberedEvent(long number, RolloutEvent event) {}
 
-    /** A target and the rollout that it belongs to. */
+    /**
+     * A target and the rollout that it belongs to.
+     *
+     * @param isSkippedUnproven it was skipped, and no target of the rollout has succeeded
+     */
     record LatestTarget(
-            RolloutId rollout, RolloutStatus status, boolean isRevert, RolloutTarget target) {
-        /** Of a rollout that is no revert. */
+            RolloutId rollout,
+            RolloutStatus status,
+            boolean isRevert,
+            RolloutTarget target,
+            boolean isSkippedUnproven) {
         public LatestTarget(RolloutId rollout, RolloutStatus status, RolloutTarget target) {
-            this(rollout, status, false, target);
+            this(rollout, status, false, target, false);
         }
     }
 

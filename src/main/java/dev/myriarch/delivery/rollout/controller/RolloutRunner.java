@@ -27,6 +27,7 @@ import dev.myriarch.delivery.rollout.engine.ActionRecord;
 import dev.myriarch.delivery.rollout.engine.ActionRules;
 import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
+import dev.myriarch.delivery.rollout.plan.OfflineFleet;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.assignment.FleetSource;
@@ -170,7 +171,8 @@ public final class RolloutRunner {
             Optional<RolloutView> live = live(fleet, RolloutKind.CONFIG);
             // While the live rollout brings the wanted state, only agents without a target matter.
             Optional<RolloutId> covering =
-                    live.filter(each -> each.targets().isEmpty()).map(each -> each.rollout().id());
+                    live.filter(each -> each.targets().isEmpty() && !OfflineFleet.lacksCanary(each))
+                            .map(each -> each.rollout().id());
             List<FleetView.Candidate> candidates =
                     stores.views().withOpenConfigs(fleet, policy, covering);
             // After the candidates, which another replica may have evaluated with a newer pin.

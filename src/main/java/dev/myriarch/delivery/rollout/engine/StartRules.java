@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
@@ -93,13 +94,14 @@ final class StartRules {
     /**
      * The grace period runs from when the agent left. If the server ended the connection, it runs
      * from the creation of the rollout at the earliest: the server may have been down until then.
+     * The same holds after an outage of the fleet, whose agents return one by one.
      */
     private static Verdict offline(DecisionContext context, RolloutTarget target, AgentView agent) {
         Duration grace = context.policy().timing().offlineGracePeriod();
         boolean byServer = agent.link().isLostByServer();
         Instant back = context.reconnectUntil(agent).orElse(agent.link().since());
         Instant until = agent.link().since().plus(grace);
-        if (byServer) {
+        if (byServer || OutageNote.isOn(context.rollout())) {
             Instant created = context.rollout().request().createdAt();
             until = Collections.max(List.of(until, back, created.plus(grace)));
         }

@@ -282,7 +282,8 @@ public final class RolloutStorePg implements RolloutStore {
                 interner.of(new RolloutId(row.uuid("rollout_id"))),
                 RolloutStatus.of(row.text("rollout_status")),
                 row.bool("is_revert"),
-                interner.target(RolloutRows.target(row)));
+                interner.target(RolloutRows.target(row)),
+                row.bool("skipped_unproven"));
     }
 
     @Override

@@ -165,7 +165,9 @@ final class TargetSql {
                 (SELECT o.ctid FROM rollout_targets o JOIN own ON own.id = o.rollout_id
                  WHERE o.agent_id = wanted.id ORDER BY own.created_at DESC, own.id DESC LIMIT 1)) AS place
               FROM unnest(?::uuid[]) AS wanted (id))
-            SELECT r.status AS rollout_status, r.purpose = 'revert' AS is_revert, %s
+            SELECT r.status AS rollout_status, r.purpose = 'revert' AS is_revert, %s,
+              CASE WHEN t.status = 'skipped' THEN (SELECT true FROM rollout_counts c WHERE c.rollout_id = r.id
+                AND c.status = 'succeeded' AND c.targets > 0 LIMIT 1) IS NULL ELSE false END AS skipped_unproven
             FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
             WHERE t.ctid = ANY (ARRAY(SELECT place FROM found))
             """

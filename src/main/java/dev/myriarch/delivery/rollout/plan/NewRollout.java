@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.plan;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Observations.Before;
+import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -44,26 +45,14 @@ final class NewRollout {
     private NewRollout() {}
 
     static Change.Create of(FleetView view, Goal goal, List<Candidate> members, Instant now) {
-        Instant servedSince =
-                members.stream()
-                        .map(each -> each.agent().link())
-                        .filter(AgentView.Link::online)
-                        .map(AgentView.Link::since)
-                        .min(Instant::compareTo)
-                        .orElse(now);
-        Duration grace = goal.policy().timing().offlineGracePeriod();
-        List<Member> ranked =
-                members.stream()
-                        .map(each ->
-                                new Member(
-                                        each.agent().id(),
-                                        awaitsFix(view, each)
-                                                ? Availability.AWAITING_FIX
-                                                : Availability.of(
-                                                        each.agent(), grace, servedSince, now),
-                                        each.attributes(),
-                                        view.canaries().rank(each.agent().id())))
-                        .toList();
+        boolean isAfterOutage = OfflineFleet.hasReturned(view, members);
+        List<Member> ranked = ranked(view, goal, members, now);
+        if (isAfterOutage
+                || (OfflineFleet.returnsInWaves(view)
+                        && ranked.stream()
+                                .allMatch(each -> each.availability() == Availability.OFFLINE))) {
+            ranked = ranked.stream().map(Member::expected).toList();
+        }
         PolicySnapshot policy = policy(view, goal, ranked);
         List<List<AgentId>> assigned = WaveAssignment.assign(view.nextId(), policy.waves(), ranked);
         Map<AgentId, Candidate> byId =
@@ -92,6 +81,9 @@ final class NewRollout {
                 new LinkedHashMap<>(
                         DistributionMoves.annotate(goal.annotations(), targets).entries());
         unchecked.ifPresent(wave -> annotations.put(DataFlowNotes.UNCHECKED, Value.of(wave)));
+        if (isAfterOutage) {
+            OutageNote.addTo(annotations);
+        }
         Rollout rollout =
                 new Rollout(
                         view.nextId(),
@@ -103,6 +95,28 @@ final class NewRollout {
                         Rollout.State.created(now),
                         waves);
         return new Change.Create(rollout, targets);
+    }
+
+    private static List<Member> ranked(
+            FleetView view, Goal goal, List<Candidate> members, Instant now) {
+        Instant servedSince =
+                members.stream()
+                        .map(each -> each.agent().link())
+                        .filter(AgentView.Link::online)
+                        .map(AgentView.Link::since)
+                        .min(Instant::compareTo)
+                        .orElse(now);
+        Duration grace = goal.policy().timing().offlineGracePeriod();
+        return members.stream()
+                .map(each ->
+                        new Member(
+                                each.agent().id(),
+                                awaitsFix(view, each)
+                                        ? Availability.AWAITING_FIX
+                                        : Availability.of(each.agent(), grace, servedSince, now),
+                                each.attributes(),
+                                view.canaries().rank(each.agent().id())))
+                .toList();
     }
 
     /** The version before, when all agents have the same one: new hosts begin there as well. */

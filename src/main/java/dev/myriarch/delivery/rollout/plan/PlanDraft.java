@@ -138,11 +138,12 @@ final class PlanDraft {
 
     /**
      * The agents that need a rollout. An agent that merely missed its rollout is offered the change
-     * here and is not returned.
+     * here and is not returned, except as {@link OfflineFleet} says.
      */
     private List<Candidate> lacking(Optional<RolloutId> ended) {
         List<Candidate> lacking = new ArrayList<>();
         List<AgentId> caughtUp = new ArrayList<>();
+        List<Candidate> unproven = new ArrayList<>();
         for (Candidate candidate : view.candidates()) {
             Optional<String> wanted = view.goal().flatMap(goal -> wanted(goal, candidate.agent()));
             if (wanted.isEmpty() || isStopped(candidate, wanted.get())) {
@@ -152,13 +153,22 @@ final class PlanDraft {
                 case NONE -> {}
                 case ROLL_OUT -> lacking.add(candidate);
                 case CATCH_UP -> {
-                    changes.add(offer(candidate.agent(), wanted.get()));
-                    caughtUp.add(candidate.agent().id());
+                    if (OfflineFleet.missedUnprovenChange(view, candidate)) {
+                        unproven.add(candidate);
+                    } else {
+                        changes.add(offer(candidate.agent(), wanted.get()));
+                        caughtUp.add(candidate.agent().id());
+                    }
                 }
             }
         }
         if (!caughtUp.isEmpty()) {
             effects.add(new Effect.PushConfig(caughtUp));
+        }
+        // As late joiners of a live rollout, they would all be in its last wave.
+        if ((view.live().isEmpty() || ended.isPresent())
+                && OfflineFleet.hasReturned(view, unproven)) {
+            lacking.addAll(unproven);
         }
         return lacking;
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Decides whether a live rollout must be superseded because its configuration or version is no
- * longer the fleet's target.
+ * longer the fleet's target, or because its waves have to start again.
  */
 final class SupersedeRules {
     private SupersedeRules() {}
@@ -48,7 +48,10 @@ final class SupersedeRules {
                 return Optional.of("Git now has a different configuration for these agents");
             }
         }
-        return Optional.empty();
+        return OfflineFleet.hasCanaryAgain(view, live)
+                ? Optional.of(
+                        "agents that were skipped as offline are back, so the waves start again")
+                : Optional.empty();
     }
 
     private static boolean isOther(FleetView view, TargetView each) {

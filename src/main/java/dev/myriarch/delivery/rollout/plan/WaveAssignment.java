@@ -39,6 +39,8 @@ public final class WaveAssignment {
         UNHEALTHY,
         /** The server ended its connection, so it is expected back. */
         RECONNECTING,
+        /** Offline with its whole fleet, and expected back with it. */
+        EXPECTED,
         /** Offline for less than the grace period. */
         RECENTLY_OFFLINE,
         /** Offline for longer than the grace period. */
@@ -72,7 +74,14 @@ public final class WaveAssignment {
      * @param rank lower ones are better canaries, by their traffic
      */
     public record Member(
-            AgentId agent, Availability availability, Map<String, String> attributes, int rank) {}
+            AgentId agent, Availability availability, Map<String, String> attributes, int rank) {
+        /** It counts for the size of the waves even if it is offline. */
+        Member expected() {
+            return availability.compareTo(Availability.RECONNECTING) < 0
+                    ? this
+                    : new Member(agent, Availability.EXPECTED, attributes, rank);
+        }
+    }
 
     /**
      * Each wave takes from the agents that the waves before it left: one with a selector all that
@@ -109,7 +118,7 @@ public final class WaveAssignment {
      */
     private static Predicate<Member> canTry(List<Member> members) {
         Predicate<Member> isPresent =
-                member -> member.availability().compareTo(Availability.RECONNECTING) <= 0;
+                member -> member.availability().compareTo(Availability.EXPECTED) <= 0;
         return members.stream().anyMatch(isPresent)
                 ? isPresent
                 : member -> member.availability() == Availability.RECENTLY_OFFLINE;
@@ -144,6 +153,8 @@ public final class WaveAssignment {
                 .sorted(
                         Comparator.comparing((Place place) ->
                                         place.member().availability() != Availability.AWAITING_FIX)
+                                .thenComparing(place ->
+                                        place.member().availability() == Availability.EXPECTED)
                                 .thenComparingInt(place -> place.member().rank())
                                 .thenComparing(Place::digest, Arrays::compareUnsigned))
                 .forEach(place -> ordered.put(place.member().agent(), place.member()));

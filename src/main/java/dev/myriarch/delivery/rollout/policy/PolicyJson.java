@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
@@ -50,6 +51,9 @@ public final class PolicyJson {
         entries.put("onFailure", Value.of(policy.onFailure().text()));
         if (policy.gates().rollbackFailedAgents()) {
             entries.put("rollbackFailedAgents", Value.of(true));
+        }
+        if (policy.gates().joining() == Joining.WAVES) {
+            entries.put("joining", Value.of("waves"));
         }
         entries.put("timezoneAttribute", Value.of(policy.windows().timezoneAttribute()));
         entries.put("defaultTimezone", Value.of(policy.windows().defaultTimezone()));
@@ -153,7 +157,8 @@ public final class PolicyJson {
                         policy.optionalObject("dataFlow")
                                 .map(PolicyJson::readDataFlow)
                                 .orElse(DataFlowRules.DEFAULT),
-                        policy.optionalFlag("rollbackFailedAgents").orElse(false)));
+                        policy.optionalFlag("rollbackFailedAgents").orElse(false),
+                        policy.has("joining") ? Joining.WAVES : Joining.IMMEDIATE));
     }
 
     private static DataFlowRules readDataFlow(JsonObject rules) {

@@ -211,7 +211,10 @@ public record PolicySnapshot(
                         gates.freezes(),
                         gates.differentPerson(),
                         dataFlow,
-                        false));
+                        false,
+                        // The configuration has run before, so offline agents need no second
+                        // rollout.
+                        RolloutPolicy.Joining.IMMEDIATE));
     }
 
     /** The keys that the selectors of the waves look at. */

@@ -27,7 +27,6 @@ public record RolloutPolicy(
         Timing timing,
         FailureThreshold failureThreshold,
         OnFailure onFailure,
-        Joining joining,
         Windows windows,
         Gates gates)
         implements RepositoryObject {
@@ -147,7 +146,9 @@ public record RolloutPolicy(
         }
     }
 
-    /** How agents that enter a fleet get its configuration. */
+    /**
+     * How agents get their configuration when they enter a fleet, or return after it was offline.
+     */
     public enum Joining {
         /** Without a rollout. */
         IMMEDIATE,
@@ -199,20 +200,28 @@ public record RolloutPolicy(
             List<Freeze> freezes,
             boolean differentPerson,
             DataFlowRules dataFlow,
-            boolean rollbackFailedAgents) {
+            boolean rollbackFailedAgents,
+            Joining joining) {
         public static final Gates DEFAULT = new Gates(true, Optional.empty(), List.of(), false);
 
         public Gates {
             freezes = List.copyOf(freezes);
         }
 
-        /** With the default rules for the data flow, and no rollback of failed agents. */
+        /** With the defaults for data flow, rollback of failed agents and joining. */
         public Gates(
                 boolean runningProof,
                 Optional<SiteLimit> siteLimit,
                 List<Freeze> freezes,
                 boolean differentPerson) {
-            this(runningProof, siteLimit, freezes, differentPerson, DataFlowRules.DEFAULT, false);
+            this(
+                    runningProof,
+                    siteLimit,
+                    freezes,
+                    differentPerson,
+                    DataFlowRules.DEFAULT,
+                    false,
+                    Joining.IMMEDIATE);
         }
     }
 

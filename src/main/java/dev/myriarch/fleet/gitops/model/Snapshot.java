@@ -147,7 +147,7 @@ public final class Snapshot {
     /** By the fleet's policy for configurations; the built-in policy has the default. */
     public RolloutPolicy.Joining joining(Fleet fleet) {
         return policy(fleet.updates().configPolicy())
-                .map(RolloutPolicy::joining)
+                .map(policy -> policy.gates().joining())
                 .orElse(RolloutPolicy.Joining.IMMEDIATE);
     }
 

@@ -5,12 +5,14 @@ import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FreezeTime;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.fleet.gitops.model.TextForm;
 import dev.myriarch.platform.domain.IssueCode;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Reads what a rollout policy asks for besides waves and windows. */
@@ -32,7 +34,8 @@ final class GateDecoder {
                 spec.has("dataFlow")
                         ? dataFlow(spec.object("dataFlow"), issues)
                         : DataFlowRules.DEFAULT,
-                spec.flag("rollbackFailedAgents", false));
+                spec.flag("rollbackFailedAgents", false),
+                Joining.valueOf(spec.text("joining", "immediate").toUpperCase(Locale.ROOT)));
     }
 
     private static DataFlowRules dataFlow(ObjectView view, Issues issues) {

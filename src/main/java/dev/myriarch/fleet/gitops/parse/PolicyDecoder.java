@@ -4,7 +4,6 @@ import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Timing;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
@@ -50,7 +49,6 @@ final class PolicyDecoder {
                         (int) threshold.integer("maxFailed", 0),
                         (int) threshold.integer("maxFailedPercent", 0)),
                 OnFailure.valueOf(spec.text("onFailure", "pause").toUpperCase(Locale.ROOT)),
-                Joining.valueOf(spec.text("joining", "immediate").toUpperCase(Locale.ROOT)),
                 new Windows(
                         spec.text("timezoneAttribute", TIMEZONE_ATTRIBUTE),
                         defaultZone,

@@ -15,6 +15,7 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FreezeTime;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.MaintenanceWindow;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.NoData;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
@@ -141,7 +142,8 @@ class PolicySnapshotTest {
                                                         Optional.of("Europe/Berlin")))),
                                 true,
                                 new DataFlowRules(true, 2, 3, 40, false, false, 2.5, false, true),
-                                true));
+                                true,
+                                Joining.WAVES));
         Value.Mapping stored = PolicyJson.write(policy);
         assertThat(PolicyJson.read(stored)).isEqualTo(policy);
         assertThat(stored.entries()).containsEntry("healthWait", Value.of("1.5s"));
@@ -191,7 +193,14 @@ class PolicySnapshotTest {
                 builtIn.failureThreshold(),
                 builtIn.onFailure(),
                 builtIn.windows(),
-                new Gates(true, Optional.empty(), List.of(), false, rules, rollbackFailedAgents));
+                new Gates(
+                        true,
+                        Optional.empty(),
+                        List.of(),
+                        false,
+                        rules,
+                        rollbackFailedAgents,
+                        Joining.IMMEDIATE));
     }
 
     private static List<WaveCheck> checks() {
