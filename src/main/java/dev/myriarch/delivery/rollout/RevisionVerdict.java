@@ -12,7 +12,7 @@ public final class RevisionVerdict {
                 counts.of(TargetStatus.FAILED) > 0 && counts.of(TargetStatus.SUCCEEDED) == 0;
         return switch (rollout.state().status()) {
             case ROLLING_BACK, ROLLED_BACK, FAILED, ABORTED -> State.STOPPED;
-            case COMPLETED -> onlyFails ? State.FAILING : State.GOOD;
+            case COMPLETED -> onlyFails ? State.FAILING : completed(rollout);
             case PENDING, RUNNING, WAITING_APPROVAL -> onlyFails ? State.FAILING : State.CANDIDATE;
             case PAUSED ->
                     hasFailure(rollout) || counts.unhealthyBefore() > 0
@@ -20,6 +20,17 @@ public final class RevisionVerdict {
                             : State.CANDIDATE;
             case SUPERSEDED -> hasFailure(rollout) ? State.FAILING : State.CANDIDATE;
         };
+    }
+
+    /** With {@code joining: waves}, a fleet that was offline tries the change when it returns. */
+    private static State completed(Rollout rollout) {
+        TargetCounts counts = rollout.counts();
+        boolean isUntried =
+                counts.of(TargetStatus.SUCCEEDED) == 0
+                        && counts.of(TargetStatus.SKIPPED) > counts.unhealthyBefore();
+        return isUntried && rollout.policy().entries().containsKey("joining")
+                ? State.CANDIDATE
+                : State.GOOD;
     }
 
     private static boolean hasFailure(Rollout rollout) {

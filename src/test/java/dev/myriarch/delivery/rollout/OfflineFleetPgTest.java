@@ -78,6 +78,15 @@ class OfflineFleetPgTest {
     }
 
     @Test
+    void aNewAgentStartsOnTheRevisionFromBeforeTheOutage() {
+        commitDuringOutage(POLICY, 60);
+
+        fleet.connect(AGENTS, Map.of());
+
+        assertThat(fleet.assignment(AGENTS).desired()).isEqualTo(fleet.assignment(0).desired());
+    }
+
+    @Test
     void aFreezeHoldsTheReturningFleet() {
         commitDuringOutage(
                 POLICY
