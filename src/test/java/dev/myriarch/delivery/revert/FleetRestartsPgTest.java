@@ -123,6 +123,26 @@ class FleetRestartsPgTest {
     }
 
     @Test
+    void agentsThatGotAnotherConfigurationMeanwhileAreNotRestarted() {
+        lab.start(RevertLab.APPROVAL);
+        restart();
+        newProcess(takeCommands());
+        // The agents join another fleet and return, both between two ticks.
+        fleet.activate(
+                "r2",
+                lab.repository("next", "")
+                        .object("Fleet", "other", "selector: {}\npriority: 1\nblueprint: b"));
+        fleet.activate("r3", lab.repository("next", ""));
+        assertThat(lab.offers()).containsOnly("next");
+
+        lab.act(OperatorAction.APPROVE, "user:2");
+        lab.run();
+
+        assertThat(takeCommands()).isEmpty();
+        assertThat(fleet.rollouts().live()).isEmpty();
+    }
+
+    @Test
     void agentsWithoutTheCapabilityAreLeftOutAndCounted() {
         lab.start(RevertLab.WAVES);
         lab.capabilities(0, 0);

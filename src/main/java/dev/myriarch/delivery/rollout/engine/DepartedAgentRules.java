@@ -98,12 +98,13 @@ final class DepartedAgentRules {
     /**
      * An agent's offered configuration changes only through its rollout or when it joins a fleet.
      * An agent that left and rejoined between two rounds has the configuration of a new member.
+     * That has restarted its collector, so a restart leaves it out.
      */
     private static boolean hasOther(
             DecisionContext context, RolloutTarget target, AgentView agent) {
         Optional<ConfigHash> offered = agent.wanted().desired();
         return context.kind() == RolloutKind.CONFIG
-                && target.state().startedAt().isPresent()
+                && (target.state().startedAt().isPresent() || context.rollout().isRestart())
                 && !TargetRefMatcher.is(offered, target.refs().to())
                 && !TargetRefMatcher.is(offered, target.refs().from());
     }
