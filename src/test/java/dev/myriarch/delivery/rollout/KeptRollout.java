@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Retry;
 import dev.myriarch.lib.base.Value;
@@ -54,7 +55,11 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
             case RolloutChange.SetProgress set ->
                     when(
                             rollout.state().status() == set.expected(),
-                            with(state(set, at), rollout.waves(), set.annotations()));
+                            with(
+                                    state(set, at),
+                                    rollout.waves(),
+                                    set.annotations(),
+                                    rollout.analysis()));
             case RolloutChange.SetWaveStatus set -> {
                 Rollout.Wave wave = rollout.waves().get(set.wave());
                 yield when(
@@ -100,12 +105,18 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
                             with(
                                     set.wave(),
                                     checked(rollout.waves().get(set.wave()), set.checks())));
+            case RolloutChange.SetAnalysis(var analysis) ->
+                    Optional.of(
+                            with(
+                                    rollout.state(),
+                                    rollout.waves(),
+                                    rollout.annotations(),
+                                    Optional.of(analysis)));
             case RolloutChange.NoteFlowBefore _,
                     RolloutChange.SetDataFlow _,
-                    RolloutChange.SetAnalysis _ ->
-                    throw new AssertionError(
-                            "a rollout without self-telemetry has no data flow check");
-            case RolloutChange.NoteBefore _, RolloutChange.AddEvent _ -> Optional.of(this);
+                    RolloutChange.NoteBefore _,
+                    RolloutChange.AddEvent _ ->
+                    Optional.of(this);
         };
     }
 
@@ -232,11 +243,14 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
     }
 
     private KeptRollout with(Rollout.State state, List<Rollout.Wave> waves) {
-        return with(state, waves, rollout.annotations());
+        return with(state, waves, rollout.annotations(), rollout.analysis());
     }
 
     private KeptRollout with(
-            Rollout.State state, List<Rollout.Wave> waves, Value.Mapping annotations) {
+            Rollout.State state,
+            List<Rollout.Wave> waves,
+            Value.Mapping annotations,
+            Optional<Analysis> analysis) {
         return new KeptRollout(
                 new Rollout(
                         rollout.id(),
@@ -245,7 +259,8 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
                         rollout.policy(),
                         annotations,
                         state,
-                        waves),
+                        waves,
+                        analysis),
                 targets);
     }
 

@@ -128,6 +128,20 @@ public record TestAgent(AgentView view) {
                         history.restartedAt()));
     }
 
+    /**
+     * @param at empty while it has not confirmed the last restart command
+     */
+    public TestAgent confirmsRestart(Optional<Instant> at) {
+        History history = view.history();
+        return with(
+                new History(
+                        history.fault(),
+                        history.rejection(),
+                        history.longGapEndedAt(),
+                        history.processChangedAt(),
+                        at));
+    }
+
     public TestAgent assigned(ConfigHash hash) {
         return with(
                 new Wanted(
@@ -279,7 +293,7 @@ public record TestAgent(AgentView view) {
         return with(view.link(), view.wanted(), running);
     }
 
-    private TestAgent with(Wanted wanted) {
+    public TestAgent with(Wanted wanted) {
         return with(view.link(), wanted, view.running());
     }
 

@@ -1,51 +1,41 @@
 package dev.myriarch.delivery.rollout.simulation;
 
-import dev.myriarch.delivery.rollout.RolloutOrigin;
-import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
-import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
-import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Source;
-import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Timing;
-import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
-import dev.myriarch.fleet.gitops.model.CheckCondition;
-import dev.myriarch.fleet.gitops.model.CheckQuery;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.FreezeTime;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.MaintenanceWindow;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.NoData;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.PrometheusServer;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.platform.domain.ConfigHash;
-import dev.myriarch.platform.domain.Selector;
-import java.time.DayOfWeek;
-import java.time.Duration;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
+import dev.myriarch.fleet.gitops.model.ObjectMeta;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.fleet.gitops.model.RepositoryObject;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The repository: a policy for each fleet, and configurations, some of them bad. One run. */
+/** The repository: a fleet and a policy for each team, and commits, some of them bad. One run. */
 final class Git {
-    static final List<String> FLEETS = List.of("linux", "edge");
-    private static final int GROUPS = 2;
+    static final List<String> TEAMS = List.of("linux", "edge");
 
-    private final Map<String, List<ConfigHash>> configs = new HashMap<>();
-    private final Map<String, PolicySnapshot> policies = new HashMap<>();
-    private final Map<ConfigHash, Flaw> flaws = new HashMap<>();
-    private final Map<String, Map<String, ConfigHash>> revisions = new HashMap<>();
-    private List<String> fleets = FLEETS;
-    private int commit;
+    private static final List<ObjectMeta> POLICIES =
+            TEAMS.stream()
+                    .map(team -> GitFile.of("RolloutPolicy", team, "{}").object().meta())
+                    .toList();
+
+    private final Focus focus;
+    private final Map<String, FleetSpec> specs = new LinkedHashMap<>();
+    private final Map<String, RolloutPolicy> policies = new TreeMap<>();
+    private final Map<FleetSpec, GitFile> parsed = new HashMap<>();
+    private final List<Flaw> flaws = new ArrayList<>();
+    private final List<Commit> commits = new ArrayList<>();
+    private GitFile inventory = inventory(0);
+    private int lastRack;
 
     /** What is wrong with a configuration. */
     enum Flaw {
@@ -61,245 +51,163 @@ final class Git {
         /** The agent says nothing for an hour. */
         HANGS,
         /** The host loses its network with it. */
-        CUTS_OFF
+        CUTS_OFF,
+        /** It is healthy, and its backend rejects all data. */
+        LOSES_DATA,
+        /** It is healthy, and receives a tenth of the data. */
+        RECEIVES_LESS
     }
 
-    Git(Chance chance) {
-        for (String fleet : FLEETS) {
-            policies.put(fleet, policy(chance));
-            for (int group = 0; group < GROUPS; group++) {
-                configs.computeIfAbsent(fleet + group, _ -> new ArrayList<>()).add(next(Flaw.NONE));
-            }
+    /**
+     * @param files without the policies, which count only in the active revision
+     * @param specs by team
+     * @param author an email address; empty if unknown
+     */
+    record Commit(
+            int index,
+            Snapshot snapshot,
+            List<RepositoryFile> files,
+            Map<String, FleetSpec> specs,
+            Optional<String> author,
+            Instant at) {
+        String revision() {
+            return snapshot.revision();
         }
-        keepRevision();
+
+        FleetSpec spec(String team) {
+            return Objects.requireNonNull(specs.get(team));
+        }
     }
 
-    private void keepRevision() {
-        Map<String, ConfigHash> latest = new HashMap<>();
-        configs.forEach((group, history) -> latest.put(group, history.getLast()));
-        revisions.put(revision(), latest);
+    Git(Chance chance, Focus focus) {
+        this.focus = focus;
+        for (String team : TEAMS) {
+            changePolicy(team, chance);
+            specs.put(
+                    team,
+                    new FleetSpec(team, 0, List.of(backend(Flaw.NONE), backend(Flaw.NONE)), 1, 0));
+        }
     }
 
-    String revision() {
-        return HexFormat.of().toHexDigits(commit, 6);
+    /** Commits the edits since the last commit. */
+    void commit(Optional<String> author, Instant at) {
+        List<GitFile> files = new ArrayList<>(List.of(inventory));
+        for (FleetSpec spec : specs.values()) {
+            files.add(parsed.computeIfAbsent(spec, each -> each.toFleet(focus == Focus.ANALYSIS)));
+        }
+        specs.values().stream()
+                .map(FleetSpec::naming)
+                .distinct()
+                .map(FleetSpec.BLUEPRINTS::get)
+                .forEach(files::add);
+        List<RepositoryObject> objects = new ArrayList<>(policies.values());
+        files.forEach(file -> objects.add(file.object()));
+        Snapshot snapshot = new Snapshot("%07d".formatted(commits.size()), objects);
+        commits.add(
+                new Commit(
+                        commits.size(),
+                        snapshot,
+                        files.stream().map(GitFile::file).toList(),
+                        new TreeMap<>(specs),
+                        author,
+                        at));
     }
 
-    /** Those of {@link #FLEETS} that are not deleted. */
+    Commit head() {
+        return commits.getLast();
+    }
+
+    Commit find(String revision) {
+        return commits.get(Integer.parseInt(revision));
+    }
+
+    List<Commit> commits() {
+        return Collections.unmodifiableList(commits);
+    }
+
     List<String> fleets() {
-        return fleets;
+        return specs.values().stream().map(FleetSpec::name).toList();
+    }
+
+    /** Those whose fleet is not deleted. */
+    List<String> teams() {
+        return List.copyOf(specs.keySet());
     }
 
     void deleteLastFleet() {
-        fleets = List.of(FLEETS.getFirst());
+        specs.remove(TEAMS.getLast());
     }
 
-    private ConfigHash next(Flaw flaw) {
-        ConfigHash hash = new ConfigHash("%06x".formatted(++commit));
-        flaws.put(hash, flaw);
-        return hash;
+    void edit(String team, UnaryOperator<FleetSpec> edit) {
+        specs.computeIfPresent(team, (_, spec) -> edit.apply(spec));
     }
 
-    /** Somebody changes some configurations, or takes a change back, and perhaps a policy. */
-    void change(Chance chance) {
-        String fleet = chance.oneOf(FLEETS);
+    /** Gives some groups a new backend or their previous one, and perhaps changes the policy. */
+    void change(String team, Chance chance) {
         if (chance.percent(30)) {
-            policies.put(fleet, policy(chance));
+            changePolicy(team, chance);
         }
-        for (int group = 0; group < GROUPS; group++) {
-            List<ConfigHash> history = configs.getOrDefault(fleet + group, new ArrayList<>());
-            if (chance.percent(25)) {
-                continue;
+        List<Integer> backends = new ArrayList<>(head().spec(team).backends());
+        for (int group = 0; group < FleetSpec.GROUPS; group++) {
+            if (chance.percent(75)) {
+                backends.set(
+                        group,
+                        previousBackend(team, group)
+                                .filter(_ -> chance.percent(25))
+                                .orElseGet(() -> backend(drawFlaw(chance))));
             }
-            boolean isRevert = history.size() > 1 && chance.percent(25);
-            history.add(
-                    isRevert
-                            ? history.get(history.size() - 2)
-                            : next(
-                                    chance.percent(55)
-                                            ? Flaw.NONE
-                                            : chance.oneOf(List.of(Flaw.values()))));
         }
-        commit++;
-        keepRevision();
+        edit(team, spec -> spec.withBackends(backends));
     }
 
-    ConfigHash config(String revision, String fleet, int number) {
-        return Optional.ofNullable(revisions.get(revision))
-                .map(groups -> groups.get(fleet + number % GROUPS))
-                .orElseThrow();
-    }
-
-    ConfigHash config(String fleet, int number) {
-        return Optional.ofNullable(configs.get(fleet + number % GROUPS)).orElseThrow().getLast();
-    }
-
-    Flaw flaw(ConfigHash hash) {
-        return flaws.getOrDefault(hash, Flaw.NONE);
-    }
-
-    Goal goal(String fleet) {
-        return new Goal(
-                "",
-                revision(),
-                RolloutOrigin.GITOPS,
-                "gitops",
-                "",
-                Optional.ofNullable(policies.get(fleet)).orElseThrow(),
-                Value.emptyMapping());
-    }
-
-    /** Some waves look at their data. */
-    private static List<Wave> watched(Chance chance, List<Wave> waves) {
-        return waves.stream()
-                .map(wave -> chance.percent(30) ? with(wave, checks(chance)) : wave)
-                .toList();
-    }
-
-    private static Wave with(Wave wave, List<WaveCheck> checks) {
-        return new Wave(
-                wave.name(),
-                wave.selector(),
-                wave.percent(),
-                wave.count(),
-                wave.requireApproval(),
-                checks);
-    }
-
-    private static List<WaveCheck> checks(Chance chance) {
-        List<WaveCheck> checks = new ArrayList<>();
-        for (int number = chance.between(1, 2); number > 0; number--) {
-            checks.add(
-                    new WaveCheck(
-                            "check-" + number,
-                            new Question.Metrics(
-                                    new PrometheusServer(
-                                            "https://p.example",
-                                            Optional.empty(),
-                                            Optional.empty(),
-                                            Map.of()),
-                                    new CheckQuery("x"),
-                                    CheckCondition.parse("value < 1").orElseThrow(),
-                                    NoData.WAIT),
-                            Duration.ofSeconds(chance.between(5, 90)),
-                            chance.between(1, 4),
-                            Duration.ofMinutes(chance.between(1, 20))));
+    private Flaw drawFlaw(Chance chance) {
+        if (chance.percent(50)) {
+            return Flaw.NONE;
         }
-        return checks;
-    }
-
-    private static PolicySnapshot policy(Chance chance) {
-        return new PolicySnapshot(
-                new Source("default", "policies/default.yaml", "c0ffee"),
-                watched(
-                        chance,
-                        chance.oneOf(
-                                List.of(
-                                        List.of(share(100, false)),
-                                        List.of(
-                                                new Wave(
-                                                        "two",
-                                                        Optional.empty(),
-                                                        Optional.empty(),
-                                                        Optional.of(2),
-                                                        false),
-                                                share(100, false)),
-                                        List.of(
-                                                share(10, false),
-                                                share(50, false),
-                                                share(100, false)),
-                                        List.of(share(30, false), share(100, true)),
-                                        List.of(
-                                                share(20, true),
-                                                share(60, false),
-                                                share(100, true)),
-                                        List.of(
-                                                new Wave(
-                                                        "canary",
-                                                        Optional.of(site()),
-                                                        Optional.empty(),
-                                                        Optional.empty(),
-                                                        false),
-                                                share(70, false),
-                                                share(100, false))))),
-                chance.below(5),
-                new Timing(
-                        Duration.ofSeconds(chance.between(0, 4) * 30L),
-                        Duration.ofMinutes(chance.between(2, 10)),
-                        Duration.ofMinutes(chance.between(1, 20))),
-                chance.oneOf(
-                        List.of(
-                                new FailureThreshold(1, 0),
-                                new FailureThreshold(2, 0),
-                                new FailureThreshold(0, 40),
-                                new FailureThreshold(3, 25))),
-                chance.percent(60) ? OnFailure.PAUSE : OnFailure.ROLLBACK,
-                new Windows("site.timezone", "UTC", windows(chance)),
-                new Gates(
-                        chance.percent(80),
-                        chance.percent(40)
-                                ? Optional.of(new SiteLimit("site.id", chance.between(1, 2)))
-                                : Optional.empty(),
-                        freezes(chance),
-                        false));
-    }
-
-    private static Selector site() {
-        return new Selector(Map.of("site.id", "a"), List.of());
-    }
-
-    private static Wave share(int percent, boolean requireApproval) {
-        return new Wave(
-                "up to " + percent,
-                Optional.empty(),
-                Optional.of(percent),
-                Optional.empty(),
-                requireApproval);
-    }
-
-    private static List<MaintenanceWindow> windows(Chance chance) {
         return chance.oneOf(
-                List.of(
-                        List.of(),
-                        List.of(),
-                        List.of(window(Set.of(), "22:00", "04:00")),
-                        List.of(
-                                window(Set.of(), "02:00", "02:45"),
-                                window(Set.of(), "12:00", "13:00")),
-                        List.of(
-                                window(
-                                        Set.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY),
-                                        "01:30",
-                                        "01:30"),
-                                window(Set.of(DayOfWeek.WEDNESDAY), "23:59", "00:20"))));
+                focus == Focus.ANALYSIS && chance.percent(60)
+                        ? List.of(Flaw.LOSES_DATA, Flaw.RECEIVES_LESS)
+                        : List.of(Flaw.values()));
     }
 
-    private static List<Freeze> freezes(Chance chance) {
-        return chance.oneOf(
-                List.of(
-                        List.of(),
-                        List.of(),
-                        List.of(
-                                new Freeze(
-                                        "nights",
-                                        new FreezeTime.Weekly(window(Set.of(), "23:00", "02:30")))),
-                        List.of(
-                                new Freeze(
-                                        "clock changes",
-                                        new FreezeTime.Period(
-                                                LocalDateTime.parse("2026-03-28T23:30"),
-                                                LocalDateTime.parse("2026-03-29T03:15"),
-                                                Optional.empty())),
-                                new Freeze(
-                                        "Wednesdays",
-                                        new FreezeTime.Weekly(
-                                                window(
-                                                        Set.of(DayOfWeek.WEDNESDAY),
-                                                        "00:00",
-                                                        "00:00"))))));
+    private Optional<Integer> previousBackend(String team, int group) {
+        return commits.reversed().stream()
+                .map(commit -> commit.spec(team).backends().get(group))
+                .distinct()
+                .skip(1)
+                .findFirst();
     }
 
-    private static MaintenanceWindow window(Set<DayOfWeek> days, String start, String end) {
-        return new MaintenanceWindow(
-                days, LocalTime.parse(start), LocalTime.parse(end), Optional.empty());
+    private void changePolicy(String team, Chance chance) {
+        policies.put(team, RandomPolicies.draw(chance, POLICIES.get(TEAMS.indexOf(team)), focus));
+    }
+
+    private int backend(Flaw flaw) {
+        flaws.add(flaw);
+        return flaws.size() - 1;
+    }
+
+    Flaw flaw(int backend) {
+        return flaws.get(backend);
+    }
+
+    int lastRack() {
+        return lastRack;
+    }
+
+    /** Earlier commits lack a required parameter for the hosts of this rack. */
+    void addRack() {
+        inventory = inventory(++lastRack);
+    }
+
+    private static GitFile inventory(int lastRack) {
+        return GitFile.of(
+                "Inventory",
+                "racks",
+                IntStream.rangeClosed(0, lastRack)
+                        .mapToObj(
+                                "- {match: {rack: r%d}, parameters: {directory: /var/log}}"
+                                        ::formatted)
+                        .collect(Collectors.joining("\n", "entries:\n", "")));
     }
 }

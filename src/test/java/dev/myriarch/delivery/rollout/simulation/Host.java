@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.simulation;
 import dev.myriarch.delivery.rollout.TestAgent;
 import dev.myriarch.delivery.rollout.decision.AgentView.Health;
 import dev.myriarch.delivery.rollout.simulation.Git.Flaw;
+import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
@@ -10,6 +11,7 @@ import dev.myriarch.platform.domain.RemoteConfigStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,12 +19,15 @@ import java.util.Set;
 final class Host {
     private static final Duration HEARTBEAT = Duration.ofSeconds(30);
 
+    /** What an agent reports until it gets a configuration. */
+    private static final ConfigHash UNCONFIGURED = new ConfigHash("00");
+
     private final World world;
     private final AgentId id;
     private final Chance chance;
     private final Set<ConfigHash> refused = new HashSet<>();
     private Optional<Replica> connection = Optional.empty();
-    private ConfigHash config;
+    private ConfigHash config = UNCONFIGURED;
     private RemoteConfigStatus status = RemoteConfigStatus.APPLIED;
     private int offer;
     private String health = "StatusOK";
@@ -34,13 +39,62 @@ final class Host {
     private Instant interruptedAt = Instant.MIN;
     private Instant disconnectedAt = Instant.MAX;
     private boolean hasNewProcess;
+    private boolean hasRestartCommand;
+    private boolean isRestartUnreported;
+    private Optional<CollectorReports> process = Optional.empty();
+    private List<FlowSample> earlierSamples = List.of();
 
-    Host(World world, AgentId id, ConfigHash config, int offer) {
+    Host(World world, AgentId id) {
         this.world = world;
         this.id = id;
-        this.config = config;
-        this.offer = offer;
+
         this.chance = Chance.of(world.seed(), id.uuid().getLeastSignificantBits());
+    }
+
+    /** It has run its first configuration for an hour, if it is offered one. */
+    void install(AgentRow row) {
+        offer = row.offer();
+        config = row.desired().orElse(UNCONFIGURED);
+        startProcess(world.now().minus(Duration.ofHours(1)));
+        connect();
+    }
+
+    private void startProcess(Instant at) {
+        if (world.hasSelfTelemetry() && !config.equals(UNCONFIGURED)) {
+            earlierSamples = samples();
+            process =
+                    Optional.of(
+                            CollectorReports.of(at, world.store().rendering(config), flaw(config)));
+        }
+    }
+
+    /** Of the last process that has reported. */
+    List<FlowSample> samples() {
+        return process.map(each -> each.samples(world.now()))
+                .filter(samples -> !samples.isEmpty())
+                .orElse(earlierSamples);
+    }
+
+    /** The command waits until the agent is connected. */
+    void requestRestart() {
+        hasRestartCommand = true;
+        isRestartUnreported = false;
+        listenSoon();
+    }
+
+    boolean hasRestartCommand() {
+        return hasRestartCommand;
+    }
+
+    private void restartCollector() {
+        hasRestartCommand = false;
+        isRestartUnreported = true;
+        interruptedAt = world.now();
+        startProcess(world.now());
+        report();
+        if (chance.percent(15)) {
+            fallIll(chance.upTo(Duration.ofHours(1)));
+        }
     }
 
     /** Configurations that it refused, until somebody wants another attempt. */
@@ -55,8 +109,18 @@ final class Host {
 
     /** Whether it does not get along with this configuration. */
     boolean suffersFrom(ConfigHash hash) {
-        return world.git().flaw(hash) != Flaw.NONE
-                && Chance.of(world.seed(), id.hashCode() * 31L + hash.hashCode()).percent(60);
+        return switch (flaw(hash)) {
+            case NONE, RECEIVES_LESS -> false;
+            case LOSES_DATA -> world.hasSelfTelemetry();
+            default -> true;
+        };
+    }
+
+    Flaw flaw(ConfigHash hash) {
+        int backend = world.store().rendering(hash).backend();
+        return Chance.of(world.seed(), id.hashCode() * 31L + backend).percent(60)
+                ? world.git().flaw(backend)
+                : Flaw.NONE;
     }
 
     /** Since when it runs something else than it says; {@link Instant#MAX} while it does not. */
@@ -139,7 +203,7 @@ final class Host {
     /** The server ended the connection. */
     void cutOff(DisconnectCause cause) {
         lose(cause);
-        world.after(chance.upTo(Duration.ofSeconds(30)), this::connect);
+        world.after(chance.upTo(Duration.ofSeconds(chance.percent(50) ? 30 : 80)), this::connect);
     }
 
     private void lose(DisconnectCause cause) {
@@ -178,6 +242,9 @@ final class Host {
             offer = row.get().offer();
             apply(row.get().desired().orElseThrow());
         }
+        if (connection.isPresent() && hasRestartCommand) {
+            restartCollector();
+        }
     }
 
     void listenSoon() {
@@ -199,13 +266,13 @@ final class Host {
         say(RemoteConfigStatus.APPLYING);
         Flaw flaw =
                 suffersFrom(hash)
-                        ? world.git().flaw(hash)
+                        ? flaw(hash)
                         : isIll() && chance.percent(50) ? Flaw.REFUSED : Flaw.NONE;
         later(
                 20,
                 () -> {
                     switch (flaw) {
-                        case NONE -> start();
+                        case NONE, LOSES_DATA, RECEIVES_LESS -> start();
                         case REFUSED -> say(RemoteConfigStatus.FAILED);
                         case UNHEALTHY -> {
                             start();
@@ -219,8 +286,10 @@ final class Host {
                             start();
                             later(10, this::differ);
                         }
-                        case HANGS ->
-                                world.after(Duration.ofHours(1), () -> ifStill(offer, this::start));
+                        case HANGS -> {
+                            int current = offer;
+                            world.after(Duration.ofHours(1), () -> ifStill(current, this::start));
+                        }
                         case CUTS_OFF -> {
                             start();
                             later(
@@ -250,6 +319,7 @@ final class Host {
     }
 
     private void start() {
+        startProcess(world.now());
         if (chance.percent(50)) {
             feel("StatusStarting");
         }
@@ -314,6 +384,10 @@ final class Host {
             return;
         }
         Instant at = connection.get().clock();
+        if (isRestartUnreported) {
+            isRestartUnreported = false;
+            world.change(id, row -> row.with(row.agent().confirmsRestart(Optional.of(at))));
+        }
         world.change(
                 id,
                 row -> {

@@ -6,10 +6,12 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.engine.RolloutDecider;
+import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRevisions;
-import dev.myriarch.fleet.assignment.RevisionChoice;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.List;
@@ -38,9 +40,21 @@ interface Mind {
                 : RolloutPlanner.planDeleted(view, now);
     }
 
-    default RevisionChoice firstConfig(String active, FleetRevisions fleet) {
-        return RevisionChoice.of(
-                active, Joining.IMMEDIATE, RevisionChoice.Membership.NEW, fleet, Optional.empty());
+    default AssignmentHistory history(AssignmentHistory real) {
+        return real;
+    }
+
+    /** What a revert or the leader stores of a fleet. */
+    default FleetRevisions revisions(FleetRevisions decided, FleetRevisions before) {
+        return decided;
+    }
+
+    default Pin pin(Pin decided, Pin before, Git git) {
+        return decided;
+    }
+
+    default Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
+        return SeparateApproverRule.annotations(emails, unpinnedBy);
     }
 
     default Decision decide(RolloutView view, EngineEvent event, Instant now) {

@@ -4,8 +4,11 @@ import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.TestAgent;
 import dev.myriarch.delivery.rollout.controller.TargetWorkQueue;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.AgentView.History;
@@ -18,14 +21,20 @@ import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Timing;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRevisions;
-import dev.myriarch.fleet.assignment.RevisionChoice;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RevisionStore;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Instant;
@@ -281,13 +290,211 @@ enum PlantedMistake implements Mind {
                             : real);
         }
     },
-    GIVES_NEW_AGENTS_THE_ACTIVE_REVISION {
+    GIVES_NEW_AGENTS_THE_ACTIVE_REVISION(Focus.COMMITS, "whose rollout failed") {
         @Override
-        public RevisionChoice firstConfig(String active, FleetRevisions fleet) {
-            return new RevisionChoice(RevisionChoice.Source.ACTIVE, Optional.of(active), "");
+        public AssignmentHistory history(AssignmentHistory real) {
+            return new AssignmentHistory(
+                    real.evaluated(),
+                    real.pins(),
+                    () ->
+                            new RevisionStore.State(
+                                    real.evaluated().revision(), Instant.MIN, Map.of()),
+                    real.kept(),
+                    real.replaced());
         }
     },
-    KEEPS_THE_ROLLOUT_OF_A_DELETED_FLEET {
+    ENDS_A_PIN_WHEN_COMPONENTS_ARE_RENAMED(Focus.REVERTS, "a pin ends although") {
+        @Override
+        public Pin pin(Pin decided, Pin before, Git git) {
+            String team = FleetSpec.teamOf(decided.fleet());
+            boolean isRenamed =
+                    git.teams().contains(team)
+                            && git.head().spec(team).naming()
+                                    != git.find(decided.reverted().revision()).spec(team).naming();
+            return decided.holds() && isRenamed ? decided.with(Pin.State.RELEASING) : decided;
+        }
+    },
+    LEAVES_THE_PIN_WITH_THE_OLD_FLEET_NAME(Focus.REVERTS, "is offered a reverted change") {
+        @Override
+        public FleetRevisions revisions(FleetRevisions decided, FleetRevisions before) {
+            return decided.withPin(
+                    decided.pin().filter(pin -> pin.fleet().equals(pin.reverted().declaredAs())));
+        }
+    },
+    KEEPS_A_PIN_AFTER_THE_FIX(Focus.REVERTS, "outlasts a git revert") {
+        @Override
+        public Pin pin(Pin decided, Pin before, Git git) {
+            boolean isCheck =
+                    before.holds() && !before.reverted().checked().equals(git.head().revision());
+            return isCheck ? before.checked(git.head().revision(), List.of()) : decided;
+        }
+    },
+    KEEPS_A_REVERTED_REVISION_AS_GOOD(Focus.REVERTS, "a reverted change") {
+        @Override
+        public FleetRevisions revisions(FleetRevisions decided, FleetRevisions before) {
+            return decided.isReverted() && before.good().isPresent()
+                    ? before.withPin(decided.pin())
+                    : decided;
+        }
+    },
+    RENDERS_NEW_HOSTS_WITH_THE_PINNED_INVENTORY(
+            Focus.REVERTS, "a host of the inventory gets no configuration") {
+        @Override
+        public AssignmentHistory history(AssignmentHistory real) {
+            return real.pins().values().stream()
+                    .filter(Pin::holds)
+                    .findFirst()
+                    .flatMap(pin -> real.kept().apply(pin.revision()))
+                    .map(pinned ->
+                            new AssignmentHistory(
+                                    pinned,
+                                    real.pins(),
+                                    real.state(),
+                                    real.kept(),
+                                    real.replaced()))
+                    .orElse(real);
+        }
+    },
+    ROLLS_BACK_A_FAILING_REVERT(Focus.REVERTS, "a failing revert rolls back") {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real, RolloutPurpose purpose) {
+            return purpose == RolloutPurpose.REVERT
+                    ? new PolicySnapshot(
+                            real.source(),
+                            real.waves(),
+                            real.maxConcurrent(),
+                            real.timing(),
+                            real.failureThreshold(),
+                            RolloutPolicy.OnFailure.ROLLBACK,
+                            real.windows(),
+                            real.gates())
+                    : real;
+        }
+    },
+    UNDOES_A_REVERT_WITH_THE_ROLLBACK_OF_A_FIX(
+            Focus.REVERTS, "would roll back to a reverted change") {
+        @Override
+        Candidate candidate(Candidate real) {
+            return new Candidate(
+                    real.agent(),
+                    real.hostName(),
+                    real.attributes(),
+                    real.latest()
+                            .map(each ->
+                                    new RolloutStore.LatestTarget(
+                                            each.rollout(),
+                                            each.status(),
+                                            false,
+                                            each.target(),
+                                            each.isSkippedUnproven())));
+        }
+    },
+    REVERTS_DURING_A_FREEZE(Focus.REVERTS, "inside of a freeze") {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real, RolloutPurpose purpose) {
+            return purpose == RolloutPurpose.REVERT ? FORGETS_FREEZES.policy(real) : real;
+        }
+    },
+    RESTARTS_DURING_A_FREEZE(Focus.REVERTS, "inside of a freeze") {
+        @Override
+        PolicySnapshot policy(PolicySnapshot real, RolloutPurpose purpose) {
+            return purpose == RolloutPurpose.RESTART ? FORGETS_FREEZES.policy(real) : real;
+        }
+    },
+    TAKES_A_RESTART_FOR_GRANTED(Focus.REVERTS, "before its restart") {
+        @Override
+        AgentView agent(AgentView real) {
+            return new TestAgent(real).confirmsRestart(Optional.of(Instant.EPOCH)).view();
+        }
+    },
+    FORGETS_WHO_UNPINNED(Focus.APPROVALS, "the operator who unpinned approves") {
+        @Override
+        public Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
+            return super.authors(emails, "", git);
+        }
+    },
+    FORGETS_THE_AUTHORS_THAT_AN_UNPIN_RELEASES(
+            Focus.APPROVALS, "the author of a reverted change approves") {
+        @Override
+        public Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
+            return super.authors(
+                    unpinnedBy.isEmpty() ? emails : git.head().author(), unpinnedBy, git);
+        }
+    },
+    NEVER_FORGETS_AN_UNKNOWN_AUTHOR(Focus.APPROVALS, "blocks approvals after an abort") {
+        @Override
+        public Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
+            return super.authors(
+                    emails.filter(_ ->
+                            git.commits().stream().allMatch(commit -> commit.author().isPresent())),
+                    unpinnedBy,
+                    git);
+        }
+    },
+    LETS_AN_OFFLINE_FLEET_CATCH_UP(Focus.COMMITS, "gets its change without waves") {
+        @Override
+        Candidate candidate(Candidate real) {
+            return new Candidate(
+                    real.agent(),
+                    real.hostName(),
+                    real.attributes(),
+                    real.latest()
+                            .map(each ->
+                                    new RolloutStore.LatestTarget(
+                                            each.rollout(),
+                                            each.status(),
+                                            each.isRevert(),
+                                            each.target(),
+                                            false)));
+        }
+    },
+    MOVES_AGENTS_WITHOUT_WAVES(Focus.COMMITS, "changes outside the waves") {
+        @Override
+        public AssignmentHistory history(AssignmentHistory real) {
+            Snapshot withoutPolicies =
+                    new Snapshot(
+                            real.evaluated().revision(),
+                            real.evaluated().objects().stream()
+                                    .filter(each -> !(each instanceof RolloutPolicy))
+                                    .toList());
+            return new AssignmentHistory(
+                    withoutPolicies, real.pins(), real.state(), real.kept(), real.replaced());
+        }
+    },
+    PASSES_A_TARGET_THAT_LOSES_DATA(Focus.ANALYSIS, "loses all data") {
+        @Override
+        EngineEvent event(EngineEvent real, RolloutView view) {
+            return real instanceof EngineEvent.Analyzed round
+                    ? new EngineEvent.Analyzed(
+                            round.due(),
+                            round.analysis(),
+                            round.waves(),
+                            round.targets().stream()
+                                    .map(each ->
+                                            new TargetFlow(
+                                                    each.agent(),
+                                                    each.attempt(),
+                                                    TargetFlow.Verdict.PASS,
+                                                    each.summary()))
+                                    .toList())
+                    : real;
+        }
+    },
+    IGNORES_OPEN_FINDINGS(Focus.ANALYSIS, "despite an open finding") {
+        @Override
+        Rollout rollout(Rollout real) {
+            return new Rollout(
+                    real.id(),
+                    real.change(),
+                    real.request(),
+                    real.policy(),
+                    real.annotations(),
+                    real.state(),
+                    real.waves(),
+                    real.analysis().map(each -> each.with(List.of())));
+        }
+    },
+    KEEPS_THE_ROLLOUT_OF_A_DELETED_FLEET(Focus.REVERTS, "a deleted fleet") {
         @Override
         public Decision plan(FleetView view, Instant now) {
             return RolloutPlanner.plan(view, now);
@@ -303,7 +510,8 @@ enum PlantedMistake implements Mind {
                     real.policy(),
                     real.annotations(),
                     real.state(),
-                    real.waves().stream().map(PlantedMistake::withoutApproval).toList());
+                    real.waves().stream().map(PlantedMistake::withoutApproval).toList(),
+                    real.analysis());
         }
     },
     FORGETS_WHOSE_TURN_IS_OVER {
@@ -378,6 +586,33 @@ enum PlantedMistake implements Mind {
         }
     };
 
+    private final Focus focus;
+    private final String rule;
+
+    /** Any rule may find it. */
+    PlantedMistake() {
+        this(Focus.COMMITS, "");
+    }
+
+    PlantedMistake(Focus focus, String rule) {
+        this.focus = focus;
+        this.rule = rule;
+    }
+
+    /** Of the runs that can find it. */
+    Focus focus() {
+        return focus;
+    }
+
+    /** A part of the message of the rule that has to find it. */
+    String rule() {
+        return rule;
+    }
+
+    PolicySnapshot policy(PolicySnapshot real, RolloutPurpose purpose) {
+        return policy(real);
+    }
+
     PolicySnapshot policy(PolicySnapshot real) {
         return real;
     }
@@ -444,7 +679,8 @@ enum PlantedMistake implements Mind {
                         view.live(),
                         view.plannedTarget(),
                         view.nextId(),
-                        view.stopped());
+                        view.stopped(),
+                        view.canaries());
         return decision(Mind.super.plan(seen, now));
     }
 
@@ -453,7 +689,7 @@ enum PlantedMistake implements Mind {
         RolloutView seen =
                 new RolloutView(
                         rollout(view.rollout()),
-                        policy(view.policy()),
+                        policy(view.policy(), RolloutPurpose.of(view.rollout())),
                         view.targets().stream()
                                 .map(each ->
                                         new TargetView(
@@ -555,6 +791,7 @@ enum PlantedMistake implements Mind {
                                         wave.finishedAt(),
                                         counts.apply(wave.counts()),
                                         wave.checks()))
-                        .toList());
+                        .toList(),
+                real.analysis());
     }
 }

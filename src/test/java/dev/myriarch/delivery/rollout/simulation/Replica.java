@@ -3,6 +3,8 @@ package dev.myriarch.delivery.rollout.simulation;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.controller.PlannerGoals;
 import dev.myriarch.delivery.rollout.controller.TargetWorkQueue;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.Effect;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Reads, decides, writes and then does what follows, with time in between in which others act and
@@ -84,7 +87,17 @@ final class Replica {
 
     /** What the leader does again and again. */
     void pass() {
-        Git.FLEETS.forEach(fleet -> once(fleet, () -> plan(fleet)));
+        Set<String> fleets = new TreeSet<>();
+        if (busy.stream().anyMatch(String.class::isInstance)) {
+            // One job reconciles and plans, so it waits for its last plan.
+            world.stir();
+        } else if (world.assignments().reconcile()) {
+            world.store().agents().values().stream()
+                    .filter(AgentRow::isWaiting)
+                    .forEach(row -> row.view().fleet().ifPresent(fleets::add));
+            world.store().live().forEach(kept -> fleets.add(kept.rollout().change().fleet()));
+        }
+        fleets.forEach(fleet -> once(fleet, () -> plan(fleet)));
         world.store()
                 .live()
                 .forEach(kept -> {
@@ -124,16 +137,19 @@ final class Replica {
                 new FleetView(
                         fleet,
                         RolloutKind.CONFIG,
-                        Optional.of(world.git().goal(fleet))
-                                .filter(_ -> world.git().fleets().contains(fleet)),
+                        PlannerGoals.of(
+                                world.services().runner(), world.git().head().snapshot(), fleet),
                         world.store().lacking(fleet),
                         world.store().live(fleet, world.surroundings()),
                         Optional.empty(),
                         world.nextId(),
-                        world.newAgents().stopped(fleet));
+                        world.assignments().stopped(fleet));
         then(() -> {
             busy.remove(fleet);
-            Decision decision = world.mind().plan(view, clock());
+            Decision decision =
+                    world.services()
+                            .canaries()
+                            .plan(view, each -> world.mind().plan(each, clock()));
             if (!world.write(decision, Optional.empty(), clock())) {
                 world.stir();
                 return;
@@ -238,7 +254,20 @@ final class Replica {
         world.after(PATIENCE, () -> busy.remove(question));
     }
 
-    private void answered(RolloutId id, EngineEvent.CheckAnswered answer, int attempts) {
+    /** The result may be lost, or arrive after other writes. */
+    private void analyze(Effect.AskCheck round) {
+        Optional<EngineEvent.Analyzed> result = world.services().analyze(round);
+        int current = life;
+        world.after(
+                chance.between(Duration.ofMillis(5), Duration.ofSeconds(1)),
+                () -> {
+                    busy.remove(round);
+                    result.filter(_ -> current == life && chance.percent(97))
+                            .ifPresent(each -> answered(round.rollout(), each, 5));
+                });
+    }
+
+    private void answered(RolloutId id, EngineEvent.CheckEvent answer, int attempts) {
         RolloutView view = world.store().view(id, answer, world.surroundings()).orElseThrow();
         then(() -> {
             Decision decision = world.mind().decide(view, answer, clock());
@@ -260,7 +289,11 @@ final class Replica {
                     agents.forEach(world::push);
                 }
                 if (effect instanceof Effect.AskCheck question) {
-                    once(question, () -> ask(question));
+                    once(
+                            question,
+                            question.check().equals(Analysis.NAME)
+                                    ? () -> analyze(question)
+                                    : () -> ask(question));
                 }
             }
         });

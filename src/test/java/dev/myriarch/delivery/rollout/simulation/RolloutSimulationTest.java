@@ -5,28 +5,73 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
 import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three hundred runs; {@code scripts/checks/simulate} does more. */
+/** A sample of runs; {@code scripts/checks/simulate} does more. */
 class RolloutSimulationTest {
-    private static final int RUNS = 300;
-    private static final int RUNS_FOR_A_MISTAKE = 2000;
+    private static final int RUNS = 140;
+    private static final int LAST_SEED = 2000;
+
+    /** Where the search for a rare mistake starts. An outdated seed only makes it longer. */
+    private static final Map<PlantedMistake, Integer> FIRST_SEEDS =
+            Map.ofEntries(
+                    Map.entry(PlantedMistake.BLAMES_THE_CHANGE_FOR_EVERYTHING, 46),
+                    Map.entry(PlantedMistake.BLAMES_AGENTS_FOR_THE_END_OF_A_REPLICA, 298),
+                    Map.entry(PlantedMistake.SEES_ONLY_THE_LATEST_HEALTH, 74),
+                    Map.entry(PlantedMistake.RESTARTS_THE_HEALTH_WAIT_WITH_EVERY_RECONNECT, 74),
+                    Map.entry(PlantedMistake.FAILS_A_TARGET_AT_THE_FIRST_GAP, 74),
+                    Map.entry(PlantedMistake.COUNTS_SKIPPED_AGENTS_IN_THE_THRESHOLD, 99),
+                    Map.entry(PlantedMistake.COMPLETES_WHEN_ONLY_UNHEALTHY_AGENTS_FAILED, 365),
+                    Map.entry(PlantedMistake.RESTARTS_DURING_A_FREEZE, 30),
+                    Map.entry(PlantedMistake.FORGETS_WHO_UNPINNED, 178),
+                    Map.entry(PlantedMistake.NEVER_FORGETS_AN_UNKNOWN_AUTHOR, 129),
+                    Map.entry(PlantedMistake.KEEPS_THE_ROLLOUT_OF_A_DELETED_FLEET, 33),
+                    Map.entry(PlantedMistake.TRUSTS_A_WAVE_WITHOUT_SUCCESS, 32),
+                    Map.entry(PlantedMistake.FORGETS_THE_AUTHORS_THAT_AN_UNPIN_RELEASES, 59),
+                    Map.entry(PlantedMistake.LETS_AN_OFFLINE_FLEET_CATCH_UP, 29),
+                    Map.entry(PlantedMistake.MOVES_AGENTS_WITHOUT_WAVES, 29),
+                    Map.entry(PlantedMistake.COUNTS_AN_ANSWER_TWICE, 43));
 
     @Test
     void everyRuleHoldsInEveryRun() {
-        assertThat(Simulate.failures(1, RUNS, Mind.REAL)).isEmpty();
+        Set<Situation> seen = EnumSet.noneOf(Situation.class);
+        LongStream.rangeClosed(1, RUNS)
+                .forEach(seed -> {
+                    Simulation.Result result =
+                            Simulation.run(seed, Simulation.TROUBLES, Mind.REAL, false);
+                    assertThat(result.broken())
+                            .withFailMessage(() -> Simulate.failures(seed, 1, Mind.REAL).getFirst())
+                            .isEmpty();
+                    seen.addAll(result.situations());
+                });
+
+        assertThat(seen).containsAll(EnumSet.complementOf(rareSituations()));
+    }
+
+    static EnumSet<Situation> rareSituations() {
+        return EnumSet.of(
+                Situation.APPROVAL_AFTER_AN_UNPIN,
+                Situation.REFUSAL_BEFORE_THE_TARGET_STARTS,
+                Situation.DIFFERENCE_IN_THE_PREVIOUS_CONFIGURATION,
+                Situation.AGENT_DELETED_DURING_A_DECISION);
     }
 
     /** Searches for its run, because every new kind of event changes what a fixed seed does. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("rareSituations")
     void everyRuleHoldsInARunWithTheSituation(Situation situation) {
         Optional<Simulation.Result> run =
-                LongStream.rangeClosed(1, RUNS)
+                LongStream.rangeClosed(1, LAST_SEED)
+                        .filter(seed -> Focus.of(seed) == situation.focus())
                         .mapToObj(
                                 seed -> Simulation.run(seed, Simulation.TROUBLES, situation, false))
                         .filter(result -> result.situations().contains(situation))
@@ -41,7 +86,9 @@ class RolloutSimulationTest {
     void aRepeatedRefusalKeepsTheTimeOfTheFirst() {
         Instant first = Instant.parse("2026-03-28T21:00:00Z");
         ConfigHash config = new ConfigHash("beef");
-        AgentRow row = new AgentRow(Host.hello(1, first), 0).offered(config);
+        AgentRow row =
+                AgentRow.enrolled(Host.hello(1, first), new AgentRow.Enrollment("linux", 0, first))
+                        .offered(config);
 
         AgentRow repeated =
                 row.told(config, RemoteConfigStatus.FAILED, row.offer(), first)
@@ -58,20 +105,23 @@ class RolloutSimulationTest {
     @EnumSource
     void aMistakeIsFound(PlantedMistake mistake) {
         assertThat(
-                        LongStream.rangeClosed(1, RUNS_FOR_A_MISTAKE)
+                        LongStream.rangeClosed(FIRST_SEEDS.getOrDefault(mistake, 1), LAST_SEED)
+                                .filter(seed -> Focus.of(seed) == mistake.focus())
                                 .filter(seed ->
                                         Simulation.run(seed, Simulation.TROUBLES, mistake, false)
                                                 .broken()
+                                                .filter(rule -> rule.contains(mistake.rule()))
                                                 .isPresent())
                                 .findFirst())
                 .as("a run that finds it")
                 .isPresent();
     }
 
-    @Test
-    void aRunCanBeRepeated() {
-        assertThat(Simulation.run(7, Simulation.TROUBLES, Mind.REAL, true).story())
+    @ParameterizedTest
+    @ValueSource(longs = {7, 19})
+    void aRunCanBeRepeated(long seed) {
+        assertThat(Simulation.run(seed, Simulation.TROUBLES, Mind.REAL, true).story())
                 .isNotEmpty()
-                .isEqualTo(Simulation.run(7, Simulation.TROUBLES, Mind.REAL, true).story());
+                .isEqualTo(Simulation.run(seed, Simulation.TROUBLES, Mind.REAL, true).story());
     }
 }

@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What must always hold, said a second time and in another way than in the code that decides.
@@ -90,9 +91,11 @@ final class Rules {
     void check(Decision decision, Written written, Optional<EngineEvent> event, Instant at) {
         for (Change change : decision.changes()) {
             switch (change) {
-                case Change.Create create ->
-                        WaveRules.checkPartition(
-                                create, world.store().policy(create.rollout()), world);
+                case Change.Create create -> {
+                    WaveRules.checkPartition(create, world.store().policy(create.rollout()), world);
+                    world.revertRules().checkRollbackTargets(create);
+                    noteRequested(create);
+                }
                 case Change.OfRollout of -> {
                     KeptRollout before = world.store().find(of.rollout()).orElseThrow();
                     KeptRollout after =
@@ -108,13 +111,24 @@ final class Rules {
                                             .map(Wave::checks)
                                             .toList(),
                                     event);
+                    AnalysisRules.check(world, before, after, event);
+                    RevertRules.checkStatus(before.rollout(), after.rollout(), event);
+                    world.approvalRules().check(after);
                     noteTriedAgain(before, after);
                     new TargetRules(world, before, after, event, at).check();
                 }
                 case Change.OfferConfig offer -> checkOffer(offer, written, event);
                 case Change.RecordPlannedTarget _ -> {}
-                case Change.RestartAgent _ -> throw new AssertionError("no restart is simulated");
+                case Change.RestartAgent(AgentId agent) -> checkRestart(agent, written);
             }
+        }
+    }
+
+    /** A revert or an unpin asks for another attempt, also on agents that have refused. */
+    private void noteRequested(Change.Create create) {
+        String fleet = create.rollout().change().fleet();
+        if (world.revisions().isChanging(fleet)) {
+            world.store().members(fleet).forEach(row -> world.host(row.id()).refused().clear());
         }
     }
 
@@ -167,13 +181,14 @@ final class Rules {
                                     : to == RolloutStatus.ROLLED_BACK || to == RolloutStatus.FAILED;
                     case ABORTED, ROLLED_BACK, SUPERSEDED -> false;
                 };
-        boolean endsWithItsFleet =
+        boolean endsInAnyStatus =
                 isPlan
                         && from.isLive()
                         && to == RolloutStatus.SUPERSEDED
-                        && !world.git().fleets().contains(after.change().fleet());
+                        && (!world.git().fleets().contains(after.change().fleet())
+                                || world.revisions().isChanging(after.change().fleet()));
         unless(
-                isAllowed || endsWithItsFleet,
+                isAllowed || endsInAnyStatus,
                 "a rollout went from %s to %s with %s",
                 from,
                 to,
@@ -192,26 +207,14 @@ final class Rules {
     private void checkOffer(
             Change.OfferConfig offer, Written written, Optional<EngineEvent> event) {
         String next = offer.next().hex();
-        boolean isIll =
-                world.store()
-                        .agent(offer.agent())
-                        .flatMap(row -> row.view().running().health())
-                        .filter(health -> !health.error().isEmpty())
-                        .filter(health -> health.at().isBefore(world.now().minusSeconds(2)))
-                        .isPresent();
-        if (world.store()
-                .agent(offer.agent())
-                .flatMap(row -> row.view().wanted().failed())
-                .isPresent()) {
-            rejecting.add(offer.agent());
-        } else {
-            rejecting.remove(offer.agent());
-        }
-        if (isIll) {
-            ill.add(offer.agent());
-        } else {
-            ill.remove(offer.agent());
-        }
+        noteCondition(offer.agent());
+        world.revertRules()
+                .checkOffer(
+                        offer,
+                        written.rollouts().values().stream()
+                                .map(KeptRollout::rollout)
+                                .findFirst()
+                                .filter(_ -> event.isPresent()));
         if (event.isEmpty()) {
             Optional<LatestTarget> missed =
                     world.store()
@@ -219,6 +222,7 @@ final class Rules {
                             .filter(latest -> hasMissed(offer.agent(), latest))
                             .filter(latest -> latest.target().refs().to().equals(next));
             unless(missed.isPresent(), "%s is offered %s without a rollout", offer.agent(), next);
+            JoiningRules.checkCatchUp(world, missed.orElseThrow());
         } else {
             boolean isBrought =
                     written.rollouts().values().stream().anyMatch(kept -> brings(kept, offer));
@@ -231,9 +235,41 @@ final class Rules {
                 next);
     }
 
+    /** A restart belongs to a target, so waves, windows and freezes apply to it. */
+    private void checkRestart(AgentId agent, Written written) {
+        noteCondition(agent);
+        unless(
+                written.rollouts().values().stream()
+                        .filter(kept -> kept.rollout().isRestart())
+                        .flatMap(kept -> Stream.ofNullable(kept.targets().get(agent)))
+                        .anyMatch(target -> target.state().status() == TargetStatus.IN_PROGRESS),
+                "%s is restarted outside its wave",
+                agent);
+    }
+
+    private void noteCondition(AgentId agent) {
+        boolean isIll =
+                world.store()
+                        .agent(agent)
+                        .flatMap(row -> row.view().running().health())
+                        .filter(health -> !health.error().isEmpty())
+                        .filter(health -> health.at().isBefore(world.now().minusSeconds(2)))
+                        .isPresent();
+        if (world.store().agent(agent).flatMap(row -> row.view().wanted().failed()).isPresent()) {
+            rejecting.add(agent);
+        } else {
+            rejecting.remove(agent);
+        }
+        if (isIll) {
+            ill.add(agent);
+        } else {
+            ill.remove(agent);
+        }
+    }
+
     private static boolean brings(KeptRollout kept, Change.OfferConfig offer) {
         RolloutTarget target = kept.targets().get(offer.agent());
-        if (target == null) {
+        if (target == null || kept.rollout().isRestart()) {
             return false;
         }
         boolean isBack =
@@ -260,6 +296,7 @@ final class Rules {
             return;
         }
         VerdictRules.checkGoneAgentsAreSkipped(view, now);
+        AnalysisRules.checkResting(view);
         if (wake.isEmpty()) {
             RolloutWaiting waiting = RolloutWaiting.of(view, now);
             unless(
@@ -306,7 +343,7 @@ final class Rules {
         for (AgentRow row : world.store().agents().values()) {
             Optional<ConfigHash> assigned = row.view().wanted().assigned();
             if (assigned.equals(row.desired())
-                    || world.newAgents()
+                    || world.assignments()
                             .stopped(row.view().fleet().orElseThrow())
                             .contains(row.id())) {
                 continue;
@@ -319,10 +356,16 @@ final class Rules {
                                             .refs()
                                             .to()
                                             .equals(assigned.orElseThrow().hex()))
-                            .filter(Rules::isStopped)
+                            .filter(latest -> isStopped(latest) || awaitsReturn(row, latest))
                             .isPresent();
             unless(isStopped, "%s was forgotten: %s", row.id(), row.summary());
         }
+    }
+
+    private boolean awaitsReturn(AgentRow row, LatestTarget latest) {
+        return !row.view().link().online()
+                && latest.isSkippedUnproven()
+                && JoiningRules.joinsInWaves(world, row.view().fleet().orElseThrow());
     }
 
     private static boolean isStopped(LatestTarget latest) {

@@ -3,6 +3,8 @@ package dev.myriarch.delivery.rollout.simulation;
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -15,6 +17,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView.Surroundings;
 import dev.myriarch.delivery.rollout.decision.TargetView;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -44,6 +48,8 @@ final class SimulatedStore {
             new TreeMap<>(Comparator.comparing(AgentId::uuid));
     private final SequencedMap<RolloutId, KeptRollout> rollouts = new LinkedHashMap<>();
     private final Map<RolloutId, PolicySnapshot> policies = new HashMap<>();
+    private final Map<ConfigHash, Rendering> renderings = new HashMap<>();
+    private final Map<RolloutId, Rollout> completions = new HashMap<>();
     private final List<AgentId> news = new ArrayList<>();
     private List<KeptRollout> live = List.of();
     private long writes;
@@ -68,6 +74,20 @@ final class SimulatedStore {
         news.add(row.id());
     }
 
+    void put(ConfigHash hash, byte[] body) {
+        renderings.computeIfAbsent(hash, _ -> Rendering.of(body));
+    }
+
+    Rendering rendering(ConfigHash hash) {
+        return Objects.requireNonNull(renderings.get(hash));
+    }
+
+    boolean bringsBackend(RolloutTarget target, int backend) {
+        Predicate<String> hasIt =
+                hash -> !hash.isEmpty() && rendering(new ConfigHash(hash)).backend() == backend;
+        return hasIt.test(target.refs().to()) && !hasIt.test(target.refs().from());
+    }
+
     void remove(AgentId id) {
         writes++;
         agents.remove(id);
@@ -84,6 +104,18 @@ final class SimulatedStore {
         return List.copyOf(rollouts.values());
     }
 
+    List<Rollout> rollouts(String fleet) {
+        return rollouts.values().stream()
+                .map(KeptRollout::rollout)
+                .filter(each -> each.change().fleet().equals(fleet))
+                .toList();
+    }
+
+    /** As it last completed, even if a retry has reopened it since. */
+    Optional<Rollout> completion(RolloutId id) {
+        return Optional.ofNullable(completions.get(id));
+    }
+
     List<KeptRollout> live() {
         return live;
     }
@@ -95,6 +127,9 @@ final class SimulatedStore {
     /** What a decision about {@code event} asks for, and no other target. */
     Optional<RolloutView> view(RolloutId id, EngineEvent event, Surroundings around) {
         return find(id).map(kept -> {
+            if (event instanceof EngineEvent.CheckEvent check) {
+                return view(kept, around, target -> check.agents().contains(target.agent()));
+            }
             RolloutView.Needed needed = RolloutView.needed(kept.rollout(), event);
             int current = kept.rollout().state().currentWave();
             return view(
@@ -152,9 +187,18 @@ final class SimulatedStore {
 
     /** Agents of a fleet that are not offered what Git has for them. */
     List<Candidate> lacking(String fleet) {
+        return candidates(fleet, AgentRow::isWaiting);
+    }
+
+    List<AgentRow> members(String fleet) {
         return agents.values().stream()
                 .filter(row -> row.view().fleet().equals(Optional.of(fleet)))
-                .filter(row -> !row.view().wanted().assigned().equals(row.desired()))
+                .toList();
+    }
+
+    List<Candidate> candidates(String fleet, Predicate<AgentRow> isIncluded) {
+        return members(fleet).stream()
+                .filter(isIncluded)
                 .map(row ->
                         new Candidate(
                                 row.view(), row.hostName(), row.attributes(), latest(row.id())))
@@ -167,9 +211,17 @@ final class SimulatedStore {
         for (KeptRollout kept : rollouts.sequencedValues().reversed()) {
             Rollout rollout = kept.rollout();
             RolloutTarget target = kept.targets().get(agent);
-            if (target != null && fleet.equals(Optional.of(rollout.change().fleet()))) {
+            if (target != null
+                    && !rollout.isRestart()
+                    && fleet.equals(Optional.of(rollout.change().fleet()))) {
                 return Optional.of(
-                        new LatestTarget(rollout.id(), rollout.state().status(), target));
+                        new LatestTarget(
+                                rollout.id(),
+                                rollout.state().status(),
+                                RolloutPurpose.of(rollout) == RolloutPurpose.REVERT,
+                                target,
+                                target.state().status() == TargetStatus.SKIPPED
+                                        && rollout.counts().of(TargetStatus.SUCCEEDED) == 0));
             }
         }
         return Optional.empty();
@@ -192,8 +244,19 @@ final class SimulatedStore {
                         case Change.Create create -> create(written, create);
                         case Change.OfferConfig offer -> offer(written, offer);
                         case Change.RecordPlannedTarget _ -> true;
-                        case Change.RestartAgent _ ->
-                                throw new AssertionError("no restart is simulated");
+                        case Change.RestartAgent(AgentId id) -> {
+                            agent(id)
+                                    .ifPresent(row ->
+                                            written.agents()
+                                                    .put(
+                                                            id,
+                                                            row.with(
+                                                                    row.agent()
+                                                                            .confirmsRestart(
+                                                                                    Optional
+                                                                                            .empty()))));
+                            yield true;
+                        }
                     };
             if (!hit) {
                 return Optional.empty();
@@ -233,6 +296,10 @@ final class SimulatedStore {
     void commit(Written written) {
         writes++;
         rollouts.putAll(written.rollouts());
+        written.rollouts().values().stream()
+                .map(KeptRollout::rollout)
+                .filter(each -> each.state().status() == RolloutStatus.COMPLETED)
+                .forEach(each -> completions.put(each.id(), each));
         agents.putAll(written.agents());
         news.addAll(written.agents().keySet());
         live =

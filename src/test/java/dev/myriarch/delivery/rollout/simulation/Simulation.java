@@ -1,10 +1,13 @@
 package dev.myriarch.delivery.rollout.simulation;
 
+import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.OperatorAction;
-import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.engine.ActionRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -66,8 +69,7 @@ final class Simulation {
     }
 
     private void run(int troubles) {
-        world.git().change(Chance.of(world.seed(), 1));
-        world.assign(Chance.of(world.seed(), 2));
+        new Operators(world).commitChange(Chance.of(world.seed(), 1));
         new Troubles(world).begin(0, troubles, this::makePeace);
         while (!isOver && world.schedule().step(end)) {
             BrokenRule.unless(world.schedule().done() < MOST_STEPS, "it never comes to rest");
@@ -85,7 +87,7 @@ final class Simulation {
         }
         end = world.now().plus(PEACE);
         world.stir();
-        world.after(Duration.ofHours(10), this::tidy);
+        world.after(world.longestPause().plusHours(2), this::tidy);
     }
 
     /** An operator who lets everything go on, until nothing is left to do. */
@@ -104,13 +106,15 @@ final class Simulation {
                     world.git().fleets().contains(kept.rollout().change().fleet()),
                     "the rollout of a deleted fleet does not end");
             switch (kept.rollout().state().status()) {
-                case WAITING_APPROVAL -> ask(id, OperatorAction.APPROVE);
+                case WAITING_APPROVAL -> approve(kept.rollout());
                 case PAUSED ->
                         ask(
                                 id,
                                 resumed.merge(id, 1, Integer::sum) > PATIENCE
                                         ? OperatorAction.ABORT
-                                        : OperatorAction.RESUME);
+                                        : DataFlowNotes.pausing(kept.rollout()).isEmpty()
+                                                ? OperatorAction.RESUME
+                                                : OperatorAction.ACCEPT_FINDING);
                 case FAILED -> ask(id, OperatorAction.ABORT);
                 default -> {}
             }
@@ -118,13 +122,21 @@ final class Simulation {
         world.after(Duration.ofMinutes(20), this::tidy);
     }
 
+    /** An unknown author blocks every approver. */
+    private void approve(Rollout rollout) {
+        EngineEvent.Requested request = request(OperatorAction.APPROVE);
+        RolloutView view =
+                world.store().view(rollout.id(), request, world.surroundings()).orElseThrow();
+        boolean isBlocked = ActionRules.refusal(view, request).isPresent();
+
+        ask(rollout.id(), isBlocked ? OperatorAction.ABORT : OperatorAction.APPROVE);
+    }
+
+    private static EngineEvent.Requested request(OperatorAction action) {
+        return new EngineEvent.Requested(action, Operators.UNINVOLVED, "so be it");
+    }
+
     private void ask(RolloutId id, OperatorAction action) {
-        world.replicas()
-                .getLast()
-                .act(
-                        id,
-                        new EngineEvent.Requested(
-                                action, new Person("user:eve", Optional.empty()), "so be it"),
-                        5);
+        world.replicas().getLast().act(id, request(action), 5);
     }
 }

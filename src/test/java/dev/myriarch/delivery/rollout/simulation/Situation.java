@@ -20,6 +20,24 @@ enum Situation implements Mind {
     /** An old leader that does not know of the new one works through the same divided rollout. */
     TWO_LEADERS_IN_A_DIVIDED_ROLLOUT,
 
+    ANALYSIS_FAILS_A_TARGET,
+
+    FINDING_NEEDS_AN_OPERATOR,
+
+    RESTART_SUCCEEDS,
+
+    PIN_FOLLOWS_A_RENAMED_FLEET,
+
+    PIN_FOLLOWS_RENAMED_COMPONENTS,
+
+    FIX_ENDS_A_PIN,
+
+    NEW_HOST_IN_A_PINNED_FLEET,
+
+    APPROVAL_AFTER_AN_UNPIN,
+
+    OFFLINE_FLEET_RETURNS_IN_WAVES,
+
     /** The agent got the configuration outside the rollout, so its target fails without a start. */
     REFUSAL_BEFORE_THE_TARGET_STARTS {
         @Override
@@ -59,5 +77,10 @@ enum Situation implements Mind {
                     .filter(target -> target.state().status() == TargetStatus.SUCCEEDED)
                     .forEach(target -> world.removeAgent(target.agent()));
         }
+    };
+
+    /** Of the runs in which it is searched for. */
+    Focus focus() {
+        return this == APPROVAL_AFTER_AN_UNPIN ? Focus.APPROVALS : Focus.REVERTS;
     }
 }

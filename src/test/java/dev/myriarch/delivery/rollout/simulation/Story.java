@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +19,11 @@ final class Story {
             switch (change) {
                 case Change.Create create ->
                         parts.add(
-                                "creates %s with %d targets, %s"
+                                "creates %s, %s %s, with %d targets, %s"
                                         .formatted(
                                                 create.rollout().id(),
+                                                create.rollout().change(),
+                                                create.rollout().annotations(),
                                                 create.targets().size(),
                                                 create.rollout().policy()));
                 case Change.OfRollout of ->
@@ -35,14 +38,30 @@ final class Story {
                                         + " to "
                                         + number(offer.agent().uuid().getLeastSignificantBits()));
                 case Change.RecordPlannedTarget _ -> {}
-                case Change.RestartAgent _ -> throw new AssertionError("no restart is simulated");
+                case Change.RestartAgent(var agent) ->
+                        parts.add("restarts " + number(World.number(agent)));
             }
         }
-        return event.map(Object::toString).orElse("plan")
+        return event.map(each ->
+                        each instanceof EngineEvent.Analyzed ? "analysis" : each.toString())
+                        .orElse("plan")
                 + " "
                 + String.join("; ", parts)
                 + "; wakes at "
                 + decision.wakeAt().map(Object::toString).orElse("no time");
+    }
+
+    static String of(FleetRevisions record) {
+        return "revisions of "
+                + record.fleet()
+                + ": "
+                + record.entries().stream()
+                        .map(each ->
+                                each.revision()
+                                        + " "
+                                        + each.state()
+                                        + (each.byRevert() ? " by a revert" : ""))
+                        .toList();
     }
 
     private static String number(long number) {
@@ -59,7 +78,7 @@ final class Story {
                             + target.state().reason()
                             + " "
                             + target.state().message();
-            case RolloutChange.AddEvent _ -> "";
+            case RolloutChange.AddEvent _, RolloutChange.SetDataFlow _ -> "";
             default -> change.toString();
         };
     }

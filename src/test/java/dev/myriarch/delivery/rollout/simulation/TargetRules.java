@@ -67,6 +67,13 @@ final class TargetRules {
                     if (!was.isOpen()) {
                         checkFinal(from, to);
                     }
+                    if (after.rollout().isRestart()
+                            && (is == TargetStatus.VERIFYING || is == TargetStatus.SUCCEEDED)
+                            && !isJustDeleted(to)) {
+                        unless(
+                                !world.host(agent).hasRestartCommand(),
+                                "a target is verified before its restart");
+                    }
                     switch (is) {
                         case IN_PROGRESS, VERIFYING -> {
                             if (!was.isRunning() && !wasGoingBack) {
@@ -108,7 +115,11 @@ final class TargetRules {
                                 || was == TargetStatus.FAILED
                                 || from.wasUnhealthyBefore())
                         && is != TargetStatus.SUCCEEDED;
-        unless(isRetry || isReturn, "a target went from %s to %s", was, is);
+        boolean isLateLoss =
+                was == TargetStatus.SUCCEEDED
+                        && is == TargetStatus.FAILED
+                        && to.state().reason().equals(TargetReason.DATA_FLOW.text());
+        unless(isRetry || isReturn || isLateLoss, "a target went from %s to %s", was, is);
         if (isRetry) {
             // Whoever asks for another attempt takes the way back into account.
             forget(to.agent());
@@ -185,6 +196,9 @@ final class TargetRules {
             return;
         }
         AgentView agent = world.store().agent(target.agent()).orElseThrow().view();
+        if (after.rollout().isRestart()) {
+            world.note(Situation.RESTART_SUCCEEDS);
+        }
         boolean isWell =
                 agent.running()
                         .health()

@@ -2,13 +2,11 @@ package dev.myriarch.delivery.rollout.simulation;
 
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.OperatorAction;
-import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** What people, hosts and machines do to a cluster at random. Confined to one run. */
 final class Troubles {
@@ -16,9 +14,11 @@ final class Troubles {
     private static final Duration FOR_GOOD = Duration.ofDays(365);
 
     private final World world;
+    private final Operators operators;
 
     Troubles(World world) {
         this.world = world;
+        operators = new Operators(world);
     }
 
     /**
@@ -37,25 +37,27 @@ final class Troubles {
                 () -> {
                     happen(chance);
                     comeAndGo(Chance.of(world.seed(), 2000 + index));
+                    if (Focus.of(world.seed()) != Focus.COMMITS) {
+                        Chance own = Chance.of(world.seed(), 3000 + index);
+                        world.after(own.upTo(Duration.ofSeconds(20)), () -> operators.act(own));
+                    }
                     begin(index + 1, count, last);
                 });
     }
 
-    private static Duration pause(Chance chance) {
+    private Duration pause(Chance chance) {
         int kind = chance.below(100);
         Duration most =
                 kind < 30
                         ? Duration.ofSeconds(2)
-                        : kind < 85 ? Duration.ofMinutes(3) : Duration.ofHours(8);
+                        : kind < 85 ? Duration.ofMinutes(3) : world.longestPause();
         return chance.upTo(most);
     }
 
     private void happen(Chance chance) {
         int kind = chance.below(100);
         if (kind < 22) {
-            world.tell(() -> "Git changes");
-            world.git().change(chance);
-            world.assign(chance);
+            operators.commitChange(chance);
         } else if (kind < 50) {
             operate(chance);
         } else if (kind < 58) {
@@ -85,6 +87,9 @@ final class Troubles {
                 // A pod is replaced: the old one stays in the list of agents.
                 host.leave(FOR_GOOD);
                 world.addAgent(chance);
+            } else if (kind == 98) {
+                // The whole fleet misses what happens next.
+                host.leave(chance.between(Duration.ofHours(3), Duration.ofMinutes(200)));
             } else if (kind == 3) {
                 host.leave(chance.upTo(Duration.ofHours(3)));
             } else if (kind >= 4 && kind < 12) {
@@ -136,9 +141,7 @@ final class Troubles {
                             replica.act(
                                     rollout.rollout().id(),
                                     new EngineEvent.Requested(
-                                            action,
-                                            new Person("user:ada", Optional.empty()),
-                                            "because"),
+                                            action, Operators.any(chance), "because"),
                                     5));
         }
     }

@@ -4,6 +4,7 @@ import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -101,6 +102,10 @@ final class VerdictRules {
             return;
         }
         Instant limit = now.minus(view.policy().timing().offlineGracePeriod()).minusSeconds(2);
+        if (OutageNote.isOn(view.rollout())
+                && view.rollout().request().createdAt().isAfter(limit)) {
+            return;
+        }
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
             TargetStatus status = target.state().status();

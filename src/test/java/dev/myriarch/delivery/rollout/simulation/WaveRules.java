@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.simulation;
 import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.delivery.rollout.KeptRollout;
+import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -26,6 +27,11 @@ final class WaveRules {
         List<RolloutTarget> targets = create.targets();
         long agents = targets.stream().map(RolloutTarget::agent).distinct().count();
         unless(agents == targets.size() && agents > 0, "an agent has two targets, or none has one");
+        if (OutageNote.isOn(create.rollout())) {
+            world.note(Situation.OFFLINE_FLEET_RETURNS_IN_WAVES);
+            checkShares(targets, policy);
+            return;
+        }
         List<AgentView.Link> links =
                 targets.stream()
                         .flatMap(target -> world.store().agent(target.agent()).stream())

@@ -8,12 +8,12 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutView.Surroundings;
 import dev.myriarch.delivery.rollout.simulation.SimulatedStore.Written;
 import dev.myriarch.platform.domain.AgentId;
-import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,12 @@ final class World {
     private final Git git;
     private final Rules rules = new Rules(this);
     private final Telemetry telemetry;
-    private final NewAgents newAgents;
+    private final RevertRules revertRules = new RevertRules(this);
+    private final ApprovalRules approvalRules = new ApprovalRules(this);
+    private final Assignments assignments = new Assignments(this);
+    private final SimulatedRevisions revisions = new SimulatedRevisions(this);
+    private final Map<RolloutId, SimulatedAnalysis> analyses = new HashMap<>();
+    private final Services services;
     private final Map<AgentId, Host> hosts = new LinkedHashMap<>();
     private final Map<AgentId, Instant> removals = new LinkedHashMap<>();
     private final List<Replica> replicas = new ArrayList<>();
@@ -72,9 +77,10 @@ final class World {
         this.isTold = isTold;
         chance = Chance.of(seed, 0);
         schedule = new Schedule(chance.oneOf(STARTS));
-        git = new Git(chance);
+        git = new Git(chance, Focus.of(seed));
+        git.commit(Operators.author(chance).email(), now().minusSeconds(60));
         telemetry = new Telemetry(this);
-        newAgents = new NewAgents(this);
+        services = Services.of(this);
         for (int number = 0; number < 3; number++) {
             replicas.add(new Replica(this, number));
         }
@@ -83,6 +89,7 @@ final class World {
         for (int number = 0; number < members; number++) {
             addAgent(chance);
         }
+        assignments.reconcile();
     }
 
     long seed() {
@@ -105,8 +112,38 @@ final class World {
         return telemetry;
     }
 
-    NewAgents newAgents() {
-        return newAgents;
+    Assignments assignments() {
+        return assignments;
+    }
+
+    SimulatedRevisions revisions() {
+        return revisions;
+    }
+
+    Services services() {
+        return services;
+    }
+
+    RevertRules revertRules() {
+        return revertRules;
+    }
+
+    ApprovalRules approvalRules() {
+        return approvalRules;
+    }
+
+    SimulatedAnalysis analysis(RolloutId id) {
+        return analyses.computeIfAbsent(id, _ -> new SimulatedAnalysis(this, id));
+    }
+
+    /** Whether rollouts have the canary analysis. */
+    boolean hasSelfTelemetry() {
+        return Focus.of(seed) == Focus.ANALYSIS;
+    }
+
+    /** The analysis has rounds while nothing happens, so its runs have shorter pauses. */
+    Duration longestPause() {
+        return hasSelfTelemetry() ? Duration.ofHours(1) : Duration.ofHours(8);
     }
 
     Rules rules() {
@@ -184,21 +221,17 @@ final class World {
     }
 
     void addAgent(Chance by) {
-        int number = agents++;
-        String fleet = by.percent(75) ? git.fleets().getFirst() : git.fleets().getLast();
-        ConfigHash config = newAgents.firstConfig(fleet, number);
+        String team = by.percent(75) ? Git.TEAMS.getFirst() : Git.TEAMS.getLast();
         AgentRow row =
-                new AgentRow(
-                                Host.hello(number, now())
-                                        .in(fleet)
-                                        .at(by.oneOf(ZONES), by.oneOf(List.of("a", "b", "")))
-                                        .assigned(git.config(fleet, number)),
-                                0)
-                        .offered(config);
-        store.put(row.with(row.agent().applies(now())));
-        Host host = new Host(this, row.id(), config, row.offer());
+                AgentRow.enrolled(
+                        Host.hello(agents++, now())
+                                .at(by.oneOf(ZONES), by.oneOf(List.of("a", "b", ""))),
+                        new AgentRow.Enrollment(team, git.lastRack(), now()));
+        Host host = new Host(this, row.id());
         hosts.put(row.id(), host);
-        host.connect();
+        store.put(row);
+        assignments.evaluate(row.id());
+        host.install(store.agent(row.id()).orElseThrow());
     }
 
     boolean wasRemovedAfter(AgentId id, Instant time) {
@@ -214,30 +247,13 @@ final class World {
 
     /** Its agents match the fleet that is left. */
     void deleteFleet(Chance by) {
-        tell(() -> "Git deletes a fleet");
         git.deleteLastFleet();
-        List.copyOf(store.agents().keySet()).forEach(id -> moveAgent(id, by));
-        stir();
+        commit(Git.TEAMS.getLast(), by);
     }
 
     void moveAgent(AgentId id, Chance by) {
-        String fleet = by.oneOf(git.fleets());
-        change(
-                id,
-                row -> {
-                    AgentRow moved = row.with(row.agent().in(fleet));
-                    return row.view().fleet().equals(Optional.of(fleet))
-                            ? row
-                            : begin(moved, fleet);
-                });
-        host(id).listenSoon();
-    }
-
-    /** An agent that moves to a fleet gets its configuration at once. */
-    private AgentRow begin(AgentRow row, String fleet) {
-        ConfigHash config = git.config(fleet, number(row.id()));
-        host(row.id()).refused().remove(config);
-        return row.with(row.agent().assigned(config)).offered(config);
+        change(id, row -> row.inTeam(by.oneOf(Git.TEAMS)));
+        assignments.evaluate(id);
     }
 
     static int number(AgentId id) {
@@ -250,30 +266,21 @@ final class World {
         change(id, row -> row.with(row.agent().at(zone, row.view().place().site())));
     }
 
-    /** What Git has for an agent reaches it a little later than others. */
-    void assign(Chance by) {
-        for (AgentId id : List.copyOf(store.agents().keySet())) {
-            Runnable assign =
-                    () ->
-                            change(
-                                    id,
-                                    row -> {
-                                        String fleet = row.view().fleet().orElseThrow();
-                                        ConfigHash config = git.config(fleet, number(id));
-                                        if (!row.view()
-                                                .wanted()
-                                                .assigned()
-                                                .equals(Optional.of(config))) {
-                                            host(id).refused().remove(config);
-                                        }
-                                        return row.with(row.agent().assigned(config));
-                                    });
-            if (by.percent(80)) {
-                assign.run();
-            } else {
-                after(by.upTo(Duration.ofSeconds(5)), assign);
-            }
-        }
+    /** Commits and applies the edits to a team's fleet. */
+    void commit(String team, Chance by) {
+        Git.Commit parent = git.head();
+        git.commit(Operators.author(by).email().filter(_ -> by.percent(96)), now());
+        tell(() ->
+                "commit %s by %s: %s, last rack %d"
+                        .formatted(
+                                git.head().revision(),
+                                git.head().author().orElse("an unknown author"),
+                                git.head().specs().values(),
+                                git.lastRack()));
+        revertRules.noteCommit(parent, git.head());
+        approvalRules.noteCommit(git.head());
+        assignments.followCommit(
+                by, row -> FleetSpec.teamOf(row.view().fleet().orElseThrow()).equals(team));
     }
 
     /** Another row for an agent, if it is still there. */
@@ -316,9 +323,14 @@ final class World {
         tell(() -> Story.of(decision, event));
         rules.check(decision, written.get(), event, at);
         store.commit(written.get());
+        written.get().rollouts().values().forEach(revisions::record);
         for (Change change : decision.changes()) {
             if (change instanceof Change.OfferConfig offer) {
                 host(offer.agent()).listenSoon();
+            } else if (change instanceof Change.RestartAgent(AgentId id) && hosts.containsKey(id)) {
+                host(id).requestRestart();
+            } else if (change instanceof Change.OfRollout of) {
+                of.changes().forEach(analysis(of.rollout())::write);
             }
         }
         return true;

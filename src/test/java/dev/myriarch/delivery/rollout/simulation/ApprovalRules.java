@@ -1,0 +1,154 @@
+package dev.myriarch.delivery.rollout.simulation;
+
+import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
+
+import dev.myriarch.delivery.rollout.KeptRollout;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.engine.ActionRules;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Under {@code differentPerson}, an approval needs a second person, and one can give it. One run.
+ */
+final class ApprovalRules {
+    private final World world;
+
+    /** By team, until a rollout of a commit completes. */
+    private final Map<String, Unpin> unpins = new HashMap<>();
+
+    /**
+     * @param authors by released backend; empty for an unknown one
+     */
+    private record Unpin(String by, Map<Integer, Optional<String>> authors, Instant at) {}
+
+    ApprovalRules(World world) {
+        this.world = world;
+    }
+
+    void noteRevert(String team) {
+        unpins.remove(team);
+    }
+
+    void noteUnpin(String team, String by, List<Integer> released) {
+        Map<Integer, Optional<String>> authors = new TreeMap<>();
+        for (int backend : released) {
+            authors.put(
+                    backend,
+                    world.git().commits().reversed().stream()
+                            .takeWhile(commit -> commit.spec(team).backends().contains(backend))
+                            .toList()
+                            .getLast()
+                            .author());
+        }
+        unpins.put(team, new Unpin(by, authors, world.now()));
+    }
+
+    /** A change that is committed again after its fix has a new author. */
+    void noteCommit(Git.Commit commit) {
+        commit.specs()
+                .forEach((team, spec) ->
+                        Optional.ofNullable(unpins.get(team))
+                                .ifPresent(unpin ->
+                                        unpin.authors().keySet().retainAll(spec.backends())));
+    }
+
+    /** Tries every person as the approver, whether or not they ever ask. */
+    void check(KeptRollout after) {
+        Rollout rollout = after.rollout();
+        PolicySnapshot policy = world.store().policy(rollout);
+        if (rollout.state().status() == RolloutStatus.WAITING_APPROVAL
+                && policy.gates().differentPerson()) {
+            RolloutView view =
+                    new RolloutView(
+                            rollout, policy, List.of(), RolloutView.Surroundings.calm(World.GRACE));
+            Predicate<Person> mayApprove =
+                    person ->
+                            ActionRules.refusal(
+                                            view,
+                                            new EngineEvent.Requested(
+                                                    OperatorAction.APPROVE, person, "checked"))
+                                    .isEmpty();
+            Operators.ALL.stream()
+                    .filter(mayApprove)
+                    .forEach(person -> checkApprover(after, person));
+            if (!mayApprove.test(Operators.UNINVOLVED)) {
+                checkBlocked(rollout);
+            }
+        }
+        if (rollout.state().status() == RolloutStatus.COMPLETED
+                && RolloutPurpose.of(rollout) == RolloutPurpose.CHANGE) {
+            unpins.remove(FleetSpec.teamOf(rollout.change().fleet()));
+        }
+    }
+
+    private void checkApprover(KeptRollout kept, Person approver) {
+        Rollout rollout = kept.rollout();
+        if (RolloutPurpose.of(rollout) != RolloutPurpose.CHANGE) {
+            unless(
+                    !rollout.request().createdBy().equals(approver.reference()),
+                    "an operator approves their own request");
+            return;
+        }
+        unless(
+                !world.git().find(rollout.change().to()).author().equals(approver.email()),
+                "an author approves their own commit");
+        Unpin unpin = unpins.get(FleetSpec.teamOf(rollout.change().fleet()));
+        if (unpin == null || rollout.request().createdAt().isBefore(unpin.at())) {
+            return;
+        }
+        unpin.authors()
+                .forEach((backend, author) -> {
+                    if (kept.targets().values().stream()
+                            .anyMatch(target -> world.store().bringsBackend(target, backend))) {
+                        world.note(Situation.APPROVAL_AFTER_AN_UNPIN);
+                        unless(
+                                !unpin.by().equals(approver.reference()),
+                                "the operator who unpinned approves");
+                        unless(
+                                !author.equals(approver.email()),
+                                "the author of a reverted change approves it");
+                    }
+                });
+    }
+
+    /**
+     * An uninvolved person was rejected. Only an unknown author since the last stopped rollout
+     * explains that.
+     */
+    private void checkBlocked(Rollout rollout) {
+        int cleared =
+                world.store().rollouts(rollout.change().fleet()).stream()
+                        .filter(each ->
+                                RolloutPurpose.of(each) == RolloutPurpose.CHANGE
+                                        && each.state().status() == RolloutStatus.ABORTED)
+                        .mapToInt(each -> world.git().find(each.change().to()).index())
+                        .max()
+                        .orElse(0);
+        Git.Commit own = world.git().find(rollout.change().to());
+        unless(
+                own.author().isEmpty()
+                        || world.revisions()
+                                .row(rollout.change().fleet())
+                                .filter(row ->
+                                        row.updatedAt()
+                                                .isAfter(world.git().commits().get(cleared).at()))
+                                .isPresent()
+                        || world.git().commits().stream()
+                                .skip(cleared + 1L)
+                                .anyMatch(commit -> commit.author().isEmpty()),
+                "an unknown author blocks approvals after an abort");
+    }
+}

@@ -1,0 +1,186 @@
+package dev.myriarch.delivery.rollout.simulation;
+
+import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A reverted change comes back only when an operator asks for it. These rules know a change by the
+ * number of its backend, whatever its component and its fleet are called. One run.
+ */
+final class RevertRules {
+    private final World world;
+
+    /** When each was reverted. */
+    private final Map<Integer, Instant> reverted = new HashMap<>();
+
+    /** The teams and revisions of earlier reverts. */
+    private final Set<List<String>> chosen = new HashSet<>();
+
+    RevertRules(World world) {
+        this.world = world;
+    }
+
+    /**
+     * @param isNamed whether the operator chose the revision
+     */
+    void noteRevert(Pin pin, boolean isNamed) {
+        String team = FleetSpec.teamOf(pin.fleet());
+        List<Integer> restored = world.git().find(pin.revision()).spec(team).backends();
+        boolean wasChosenBefore = !chosen.add(List.of(team, pin.revision()));
+        unless(
+                isNamed || wasChosenBefore || restored.stream().noneMatch(reverted::containsKey),
+                "a revert defaults to a reverted change: %s",
+                pin.revision());
+        world.git()
+                .head()
+                .spec(team)
+                .backends()
+                .forEach(backend -> reverted.putIfAbsent(backend, world.now()));
+        restored.forEach(reverted::remove);
+        String good = world.revisions().of(pin.fleet()).good().orElseThrow().revision();
+        unless(
+                world.git().find(good).spec(team).backends().stream()
+                        .noneMatch(reverted::containsKey),
+                "the last good revision has a reverted change: %s",
+                good);
+        world.approvalRules().noteRevert(team);
+    }
+
+    /** To commit a change again after its fix is to ask for it. */
+    void noteCommit(Git.Commit parent, Git.Commit commit) {
+        commit.specs()
+                .forEach((team, spec) ->
+                        spec.backends().stream()
+                                .filter(backend -> !parent.spec(team).backends().contains(backend))
+                                .forEach(reverted::remove));
+    }
+
+    void checkPin(Pin before, Pin after, String by) {
+        String team = FleetSpec.teamOf(before.fleet());
+        if (!before.holds() || !world.git().fleets().contains(before.fleet())) {
+            return;
+        }
+        FleetSpec head = world.git().head().spec(team);
+        List<AgentRow> members = world.store().members(before.fleet());
+        if (after.holds()) {
+            if (!after.reverted().checked().equals(before.reverted().checked())
+                    && !members.isEmpty()) {
+                checkHeld(after, head);
+            }
+            return;
+        }
+        if (SeparateApproverRule.isPerson(by)) {
+            world.approvalRules()
+                    .noteUnpin(
+                            team,
+                            by,
+                            head.backends().stream().filter(reverted::containsKey).toList());
+        } else {
+            world.note(Situation.FIX_ENDS_A_PIN);
+            unless(
+                    members.stream()
+                            .noneMatch(
+                                    row -> reverted.containsKey(head.backends().get(row.group()))),
+                    "a pin ends although Git still has the reverted change");
+        }
+        head.backends().forEach(reverted::remove);
+    }
+
+    private void checkHeld(Pin pin, FleetSpec head) {
+        FleetSpec good = world.git().find(pin.revision()).spec(head.team());
+        unless(!head.equals(head.withSettingsOf(good)), "a pin outlasts a git revert");
+        if (head.naming()
+                != world.git().find(pin.reverted().revision()).spec(head.team()).naming()) {
+            world.note(Situation.PIN_FOLLOWS_RENAMED_COMPONENTS);
+        }
+    }
+
+    void checkOffer(AgentRow row, ConfigHash config) {
+        int backend = world.store().rendering(config).backend();
+        unless(
+                !reverted.containsKey(backend),
+                "%s is offered a reverted change: backend %d",
+                row.hostName(),
+                backend);
+    }
+
+    /**
+     * @param by the rollout that makes the offer; empty for a catch-up
+     */
+    void checkOffer(Change.OfferConfig offer, Optional<Rollout> by) {
+        Instant at = reverted.get(world.store().rendering(offer.next()).backend());
+        // The bad rollout continues until the leader starts the revert.
+        if (at == null
+                || world.revisions().isChanging(offer.fleet())
+                || at.isAfter(world.now().minusSeconds(2))) {
+            return;
+        }
+        if (by.filter(RevertRules::isRollback).isEmpty()) {
+            checkOffer(world.store().agent(offer.agent()).orElseThrow(), offer.next());
+        }
+    }
+
+    /**
+     * A rollback restores what an agent ran. That may be the reverted change only if no revert has
+     * reached the agent.
+     */
+    void checkRollbackTargets(Change.Create create) {
+        for (RolloutTarget target : create.targets()) {
+            String desired =
+                    world.store()
+                            .agent(target.agent())
+                            .flatMap(AgentRow::desired)
+                            .map(ConfigHash::hex)
+                            .orElse("");
+            boolean isReverted =
+                    world.store()
+                            .latest(target.agent())
+                            .filter(latest ->
+                                    latest.isRevert()
+                                            && latest.target().state().startedAt().isPresent())
+                            .filter(latest -> latest.target().refs().to().equals(desired))
+                            .isPresent();
+            String from = target.refs().from();
+            if (isReverted && !from.isEmpty() && !from.equals(desired)) {
+                unless(
+                        !reverted.containsKey(
+                                world.store().rendering(new ConfigHash(from)).backend()),
+                        "%s would roll back to a reverted change",
+                        target.hostName());
+            }
+        }
+    }
+
+    static void checkStatus(Rollout before, Rollout after, Optional<EngineEvent> event) {
+        unless(
+                isRollbackOfARevert(before)
+                        || !isRollbackOfARevert(after)
+                        || event.filter(EngineEvent.Requested.class::isInstance).isPresent(),
+                "a failing revert rolls back");
+    }
+
+    private static boolean isRollbackOfARevert(Rollout rollout) {
+        return RolloutPurpose.of(rollout) == RolloutPurpose.REVERT && isRollback(rollout);
+    }
+
+    private static boolean isRollback(Rollout rollout) {
+        RolloutStatus status = rollout.state().status();
+        return status == RolloutStatus.ROLLING_BACK || status == RolloutStatus.ROLLED_BACK;
+    }
+}

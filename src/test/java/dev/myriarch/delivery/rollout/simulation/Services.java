@@ -1,0 +1,90 @@
+package dev.myriarch.delivery.rollout.simulation;
+
+import dev.myriarch.delivery.revert.FleetContext;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
+import dev.myriarch.delivery.rollout.controller.Canaries;
+import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
+import dev.myriarch.delivery.rollout.controller.RolloutRunner;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.RevisionCache;
+import dev.myriarch.fleet.assignment.StoppedChanges;
+import dev.myriarch.fleet.dataflow.FlowStore;
+import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
+import dev.myriarch.fleet.gitops.sync.GitopsStore;
+import dev.myriarch.testing.DirectBus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The server's own services on the simulated stores. Each call is one step of a run. All replicas
+ * share them.
+ */
+record Services(
+        RolloutRunner runner,
+        FleetContext context,
+        StoppedChanges stopped,
+        Canaries canaries,
+        AnalysisRounds rounds) {
+    static Services of(World world) {
+        StoreAdapter stores = new StoreAdapter(world);
+        AgentStore agents = PartialStore.of(AgentStore.class, stores);
+        RolloutStore rollouts = PartialStore.of(RolloutStore.class, stores);
+        RolloutViews views = PartialStore.of(RolloutViews.class, stores);
+        RevisionCache revisions = world.revisions().cache();
+        StoppedChanges stopped = new StoppedChanges(agents, revisions);
+        Canaries canaries = new Canaries(PartialStore.of(FlowStore.class, stores), stores::config);
+        DirectBus bus = new DirectBus();
+        var _ = bus.subscribe("leader", _ -> world.stir());
+        RolloutRunner runner =
+                new RolloutRunner(
+                        new ActiveSnapshot(PartialStore.of(GitopsStore.class, stores), ""),
+                        new RolloutRunner.Stores(
+                                views,
+                                stores,
+                                rollouts,
+                                new SimulatedAuthors(world),
+                                stopped::among,
+                                revisions,
+                                (_, _, _) -> List.of(),
+                                canaries),
+                        bus,
+                        world::now,
+                        world::surroundings,
+                        "UTC",
+                        () -> world.nextId().uuid(),
+                        _ -> {});
+        return new Services(
+                runner,
+                new FleetContext(
+                        revisions,
+                        new FleetRenderer(agents, revisions),
+                        stores,
+                        rollouts,
+                        new RequestedRollouts(runner, views, world::now),
+                        List::of,
+                        bus,
+                        world::now),
+                stopped,
+                canaries,
+                new AnalysisRounds(
+                        rollouts,
+                        rollout -> world.analysis(rollout.id()),
+                        () -> Instant.EPOCH,
+                        world::now));
+    }
+
+    Optional<EngineEvent.Analyzed> analyze(Effect.AskCheck round) {
+        try {
+            return rounds.run(round);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,257 @@
+package dev.myriarch.delivery.rollout.simulation;
+
+import dev.myriarch.delivery.rollout.KeptRollout;
+import dev.myriarch.delivery.rollout.RevisionVerdict;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RevisionCache;
+import dev.myriarch.fleet.assignment.RevisionStore;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.platform.audit.AuditEvent;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * A model of the tables {@code fleet_revisions}, {@code fleet_pins} and {@code kept_revisions}. One
+ * run.
+ */
+final class SimulatedRevisions implements RevisionStore {
+    private final World world;
+    private final RevisionCache cache;
+    private final Map<String, FleetRevisions> fleets = new TreeMap<>();
+    private final Map<String, PinRow> pins = new TreeMap<>();
+    private final Set<String> kept = new HashSet<>();
+
+    /**
+     * @param releasedBy empty while it holds
+     */
+    record PinRow(Pin pin, Instant since, Instant updatedAt, String releasedBy) {}
+
+    SimulatedRevisions(World world) {
+        this.world = world;
+        cache = new RevisionCache(this, world::now);
+    }
+
+    RevisionCache cache() {
+        return cache;
+    }
+
+    FleetRevisions of(String fleet) {
+        return fleets.getOrDefault(fleet, FleetRevisions.none(fleet));
+    }
+
+    List<PinRow> rows() {
+        return List.copyOf(pins.values());
+    }
+
+    Optional<PinRow> row(String fleet) {
+        return Optional.ofNullable(pins.get(fleet));
+    }
+
+    Optional<Pin> holding(String fleet) {
+        return row(fleet).map(PinRow::pin).filter(Pin::holds);
+    }
+
+    /** Whether the leader has yet to evaluate the fleet's agents after a revert or an unpin. */
+    boolean isChanging(String fleet) {
+        return row(fleet)
+                .map(row -> row.pin().state())
+                .filter(state -> state == Pin.State.REQUESTED || state == Pin.State.RELEASING)
+                .isPresent();
+    }
+
+    /** What the transaction of a decision records. The request has recorded a revert. */
+    void record(KeptRollout written) {
+        Rollout rollout = written.rollout();
+        if (RolloutPurpose.of(rollout) != RolloutPurpose.CHANGE) {
+            return;
+        }
+        String fleet = rollout.change().fleet();
+        Instant createdAt = rollout.request().createdAt();
+        put(
+                of(fleet)
+                        .decided(
+                                rollout.id().uuid(),
+                                rollout.change().to(),
+                                createdAt,
+                                RevisionVerdict.of(rollout),
+                                () ->
+                                        world.store().members(fleet).stream()
+                                                .filter(AgentRow::isWaiting)
+                                                .anyMatch(row ->
+                                                        row.enrollment().at().isBefore(createdAt)
+                                                                && !written.targets()
+                                                                        .containsKey(row.id()))));
+    }
+
+    private void put(FleetRevisions next) {
+        if (!next.equals(of(next.fleet()))) {
+            world.tell(() -> Story.of(next));
+            fleets.put(next.fleet(), next);
+            fleets.values().removeIf(each -> each.entries().isEmpty());
+            cache.invalidate();
+        }
+    }
+
+    @Override
+    public State read() {
+        return new State(
+                world.git().head().revision(), world.git().head().at(), new TreeMap<>(fleets));
+    }
+
+    @Override
+    public Map<String, Pin> pins() {
+        Map<String, Pin> open = new TreeMap<>();
+        pins.forEach((fleet, row) -> open.put(fleet, row.pin()));
+        open.values().removeIf(pin -> pin.state() == Pin.State.RELEASED);
+        return open;
+    }
+
+    @Override
+    public boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records) {
+        if (!read.equals(read())) {
+            return false;
+        }
+        for (FleetRevisions each : changed) {
+            FleetRevisions next = world.mind().revisions(each, of(each.fleet()));
+            Optional<Pin> pin = next.pin().map(this::withSeededId);
+            put(next.withPin(Optional.empty()));
+            pin.ifPresent(this::create);
+        }
+        kept.add(read.revision());
+        return true;
+    }
+
+    /** An inherited pin has a random ID, which would decide the waves of its rollout. */
+    private Pin withSeededId(Pin pin) {
+        if (pin.id().getMostSignificantBits() == world.seed()) {
+            return pin;
+        }
+        world.note(Situation.PIN_FOLLOWS_A_RENAMED_FLEET);
+        return new Pin(
+                world.nextId().uuid(),
+                pin.fleet(),
+                pin.state(),
+                pin.revision(),
+                pin.declaredAs(),
+                pin.reverted(),
+                pin.request());
+    }
+
+    private void create(Pin pin) {
+        Instant at = pin.request().at();
+        Instant since =
+                pins.values().stream()
+                        .filter(row ->
+                                row.pin().request().at().equals(at)
+                                        || (row.pin().fleet().equals(pin.fleet())
+                                                && row.pin().state() != Pin.State.RELEASED))
+                        .map(PinRow::since)
+                        .min(Instant::compareTo)
+                        .orElse(at);
+        world.tell(pin::toString);
+        pins.put(pin.fleet(), new PinRow(pin, since, at, ""));
+    }
+
+    @Override
+    public boolean update(Pin expected, Pin decided, List<AuditEvent> release, Instant now) {
+        PinRow row = row(expected.fleet()).orElseThrow();
+        if (!row.pin().id().equals(expected.id()) || row.pin().state() != expected.state()) {
+            return false;
+        }
+        Pin next = world.mind().pin(decided, expected, world.git());
+        String by = release.isEmpty() ? row.releasedBy() : release.getFirst().actor();
+        world.tell(() -> next + " " + by);
+        world.revertRules().checkPin(expected, next, by);
+        pins.put(next.fleet(), new PinRow(next, row.since(), now, by));
+        return true;
+    }
+
+    @Override
+    public List<String> settled(List<FleetRevisions> asked) {
+        return asked.stream().filter(this::isSettled).map(FleetRevisions::fleet).toList();
+    }
+
+    private boolean isSettled(FleetRevisions fleet) {
+        List<AgentRow> members = world.store().members(fleet.fleet());
+        if (members.stream().anyMatch(AgentRow::isWaiting)
+                || world.store().rollouts(fleet.fleet()).stream()
+                        .anyMatch(each -> !each.isRestart() && each.state().status().isLive())
+                || (members.stream().noneMatch(AgentRow::isInSync)
+                        && members.stream()
+                                .anyMatch(row -> row.view().wanted().failed().isPresent()))) {
+            return false;
+        }
+        return fleet.stopped()
+                .filter(stop -> !stop.revision().isEmpty())
+                .flatMap(FleetRevisions.Entry::rollout)
+                .map(id ->
+                        targets(id)
+                                .anyMatch(target ->
+                                        members.stream()
+                                                .anyMatch(row ->
+                                                        row.id().equals(target.agent())
+                                                                && !row.isAssigned(
+                                                                        target.refs().to()))))
+                .orElse(true);
+    }
+
+    private Stream<RolloutTarget> targets(UUID rollout) {
+        return world.store().find(new RolloutId(rollout)).stream()
+                .flatMap(each -> each.targets().values().stream());
+    }
+
+    @Override
+    public List<AgentId> members(String fleet) {
+        return world.store().members(fleet).stream().map(AgentRow::id).toList();
+    }
+
+    @Override
+    public List<AgentId> formerMembers(String fleet) {
+        return world.store().agents().values().stream()
+                .filter(row ->
+                        row.desiredFleet().equals(Optional.of(fleet))
+                                && !row.desiredFleet().equals(row.view().fleet()))
+                .map(AgentRow::id)
+                .toList();
+    }
+
+    @Override
+    public boolean isAssigned(UUID rollout) {
+        throw new AssertionError("only the rollout of an earlier release has no files");
+    }
+
+    @Override
+    public Set<String> keptRevisions() {
+        return Collections.unmodifiableSet(kept);
+    }
+
+    @Override
+    public Optional<List<RepositoryFile>> files(String revision) {
+        return Optional.of(revision)
+                .filter(kept::contains)
+                .map(each -> world.git().find(each).files());
+    }
+
+    /**
+     * The fallback for revisions without files is not simulated: such an agent waits for a rollout.
+     */
+    @Override
+    public Map<ConfigHash, ConfigHash> replaced(UUID rollout) {
+        return Map.of();
+    }
+}
