@@ -157,6 +157,23 @@ describe('the page of the agents', () => {
     );
   });
 
+  it('restarts although the freezes cannot be read', async () => {
+    const api = await startApi();
+    api.override('/windows', {
+      status: 403,
+      body: { title: 'Forbidden', status: 403, code: 'forbidden' },
+    });
+    renderPage(<AgentsPage />, '/agents?q=gw-');
+    fireEvent.click(await screen.findByLabelText('Select all on this page'));
+    await waitFor(() => expect(screen.getByRole('button', { name: 'Restart…' }).title).toBe(''));
+    fireEvent.click(screen.getByRole('button', { name: 'Restart…' }));
+    await screen.findByText('Could not check for freezes. You can still restart.');
+    fireEvent.click(screen.getByRole('button', { name: 'Restart' }));
+    await waitFor(() =>
+      expect(api.requests.some((each) => each.endsWith('/actions/restart'))).toBe(true),
+    );
+  });
+
   it('keeps a selection over pages and drops it with the filter', async () => {
     await startApi();
     renderPage(<AgentsPage />, '/agents');

@@ -27,7 +27,11 @@ export function FreezeWarnings({ agents }: { agents: readonly AgentSummary[] }) 
   const calendar = useQuery(windowsQuery(''));
   const warnings = calendar.data
     ? freezeWarnings(calendar.data, new Set(agents.map((agent) => agent.fleetName)))
-    : [calendar.isError ? 'The freezes could not be loaded.' : 'Checking for freezes…'];
+    : [
+        calendar.isError
+          ? 'Could not check for freezes. You can still restart.'
+          : 'Checking for freezes…',
+      ];
   return warnings.map((text) => (
     <p key={text} role="status" className={calendar.isPending ? undefined : styles.failed}>
       {text}

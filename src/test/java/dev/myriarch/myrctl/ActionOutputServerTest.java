@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an action prints for a given response of the server. */
 final class ActionOutputServerTest {
@@ -51,14 +54,37 @@ final class ActionOutputServerTest {
         assertThat(run.err()).contains("warning: two meanings", "nothing was done");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {400, 403, 404, 500, 503})
+    void aBulkRestartRunsWhenTheFreezesCannotBeRead(int status) throws IOException {
+        CommandRun run =
+                run(
+                        "{\"items\": [{\"id\": \"%s\"}], \"total\": 1}".formatted(ID),
+                        "{\"message\": \"restart requested\"}",
+                        "agent restart -q fleet=web --yes",
+                        head -> head.contains("/windows") ? status : 200);
+
+        assertThat(run.exitCode()).as(run.transcript()).isZero();
+        assertThat(run.err())
+                .contains("warning: could not check for freezes", "returned " + status);
+        assertThat(run.out()).contains("restart requested");
+    }
+
     private CommandRun run(String toGet, String toPost, String arguments) throws IOException {
+        return run(toGet, toPost, arguments, _ -> 200);
+    }
+
+    private CommandRun run(
+            String toGet, String toPost, String arguments, ToIntFunction<String> status)
+            throws IOException {
         try (RawServer server =
                 new RawServer(socket -> {
-                    String body = RawServer.head(socket).startsWith("GET") ? toGet : toPost;
+                    String head = RawServer.head(socket);
+                    String body = head.startsWith("GET") ? toGet : toPost;
                     socket.getOutputStream()
                             .write(
-                                    "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
-                                            .formatted(body.length(), body)
+                                    "HTTP/1.1 %d Status\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+                                            .formatted(status.applyAsInt(head), body.length(), body)
                                             .getBytes(StandardCharsets.US_ASCII));
                     // Closing with an unread request body would reset the connection.
                     socket.getInputStream().readAllBytes();

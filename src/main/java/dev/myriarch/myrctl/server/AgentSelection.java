@@ -109,8 +109,16 @@ final class AgentSelection {
                 agents.stream()
                         .map(each -> ResponseFields.text(each, "fleetName"))
                         .collect(Collectors.toSet());
-        FreezeWarnings.of(server.get(Operation.GET_WINDOWS, Map.of(), List.of()), fleets)
-                .forEach(text -> cli.err().println("warning: " + OutputText.plain(text)));
+        List<String> warnings;
+        try {
+            warnings =
+                    FreezeWarnings.of(
+                            server.get(Operation.GET_WINDOWS, Map.of(), List.of()), fleets);
+        } catch (RemoteException e) {
+            // A restart needs neither this route nor the permission for it.
+            warnings = List.of("could not check for freezes: " + e.getMessage());
+        }
+        warnings.forEach(text -> cli.err().println("warning: " + OutputText.plain(text)));
         cli.err().flush();
     }
 
