@@ -1573,8 +1573,10 @@ paths:
       x-fleet-scoped: true
       tags: [gitops]
       summary: Get a commit with its issues and rollouts
+      description: For a commit that was synced together with later ones, the response describes that sync.
       parameters:
         - {$ref: "#/components/parameters/commitSha"}
+        - {name: contains, in: query, description: The hash of a possible ancestor, schema: {type: string}}
       responses:
         "200":
           description: The commit
@@ -5150,6 +5152,11 @@ components:
          errors, warnings]
       properties:
         sha: {type: string, description: "For a directory, a hash of its files"}
+        lastChange:
+          type: string
+          description: >-
+            The latest commit of this sync that changed `gitops.path`, if that is not `sha`. Message, author,
+            time and URL are then those of that commit
         subject: {type: string, description: The first line of the message; empty for a directory}
         message: {type: string}
         author: {type: string}
@@ -5178,6 +5185,9 @@ components:
           type: array
           description: At most 500; live ones first, then by fleet
           items: {$ref: "#/components/schemas/RolloutSummary"}
+        contains:
+          type: boolean
+          description: Whether the commit in the parameter `contains` is this one or a known ancestor
     CommitApproval:
       type: object
       properties:

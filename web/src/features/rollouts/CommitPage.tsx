@@ -41,7 +41,7 @@ export default function CommitPage() {
             title="The sync history has no such commit"
             action={<Link to="/commits">All commits</Link>}
           >
-            The server syncs only the last commit of a push, and removes old history.{' '}
+            The server has not synced it yet, or has removed it with old history.{' '}
             <code>{sha}</code>
           </EmptyState>
         </>
@@ -66,7 +66,8 @@ function View({ detail: { commit, issues, rollouts } }: { detail: CommitDetail }
         marks={<Status status={commitStatus(commit)} variant="pill" />}
         note={
           <>
-            <Hash value={commit.sha} what="commit hash" />
+            <Hash value={commit.lastChange ?? commit.sha} what="commit hash" />
+            {commit.lastChange && <span>synced as revision {commit.sha.slice(0, 7)}</span>}
             <span>
               {commit.author && `by ${commit.author}, `}
               <Time at={commit.time} />

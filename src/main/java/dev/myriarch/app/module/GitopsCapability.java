@@ -94,6 +94,11 @@ public final class GitopsCapability implements Capability {
         this.awaited = new AwaitedCommit(core.stores().repository().gitops()::hasSeen);
     }
 
+    /** {@code gitops.path}; empty for the root. */
+    String path() {
+        return settings.path().orElse("");
+    }
+
     VisibleCommits commits(FleetScope scope) {
         return new VisibleCommits(
                 new CommitHistoryPg(core.database()),

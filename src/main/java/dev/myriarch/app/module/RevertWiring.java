@@ -29,7 +29,11 @@ final class RevertWiring {
     private final FleetActionHandlers handlers;
 
     RevertWiring(
-            Core core, RolloutRunner runner, SecretRedactor redactor, ReadOnlySwitch readOnly) {
+            Core core,
+            RolloutRunner runner,
+            SecretRedactor redactor,
+            ReadOnlySwitch readOnly,
+            String gitPath) {
         this.revisions = core.repository().revisions();
         FleetContext context =
                 new FleetContext(
@@ -47,7 +51,8 @@ final class RevertWiring {
                 new RevertBodies(
                         core.stores().repository().rendered(),
                         redactor,
-                        new PrincipalNamesPg(core.database())::find);
+                        new PrincipalNamesPg(core.database())::find,
+                        gitPath);
         this.handlers =
                 new FleetActionHandlers(
                         core.repository().snapshot(),

@@ -224,7 +224,7 @@ public final class RolloutCapability implements Capability {
                         new AuditLogPg(core.database()),
                         core.clock());
         this.versions = new VersionWiring(core, launching.components(), runner, handlers::summary);
-        this.reverts = new RevertWiring(core, runner, redactor, readOnly);
+        this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops.path());
         this.gauges = new RolloutGauges(rollouts, core.leadership(), core.metrics());
         this.windows =
                 new WindowHandlers(

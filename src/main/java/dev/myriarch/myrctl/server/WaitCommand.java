@@ -121,17 +121,18 @@ public final class WaitCommand {
         return revision == null
                 ? Optional.of(RolloutResolver.find(server, name))
                 : RolloutResolver.newestOfConfigurations(server, name)
-                        .filter(each -> ResponseFields.text(each, "toRef").startsWith(revision));
+                        .filter(new AwaitedRevision(server, revision)::isDeliveredBy);
     }
 
     private static Optional<End> applied(RestClient server, String wanted) {
         Value status = server.get(Operation.GET_GIT_OPS_STATUS, Map.of(), List.of());
-        if (ResponseFields.text(status, "appliedCommit.sha").startsWith(wanted)) {
+        AwaitedRevision awaited = new AwaitedRevision(server, wanted);
+        if (awaited.isIn(ResponseFields.text(status, "appliedCommit.sha"))) {
             return Optional.of(new End(true, "revision %s is applied".formatted(wanted)));
         }
         boolean isRefused =
-                ResponseFields.text(status, "latestCommit.sha").startsWith(wanted)
-                        && ResponseFields.text(status, "state").equals("error");
+                ResponseFields.text(status, "state").equals("error")
+                        && awaited.isIn(ResponseFields.text(status, "latestCommit.sha"));
         return isRefused
                 ? Optional.of(
                         new End(

@@ -10,6 +10,7 @@ public final class CommitDescription {
     public static String of(Value detail) {
         DescriptionBuilder out = new DescriptionBuilder(detail);
         out.field("Commit", out.text("commit.sha"));
+        out.field("Last change", out.text("commit.lastChange"));
         out.field("Subject", out.text("commit.subject"));
         out.field("Author", out.text("commit.author"));
         out.field("URL", out.text("commit.url"));

@@ -91,7 +91,8 @@ final class NextCommands {
         return switch (RolloutDescription.kind(rollout)) {
             case "restart" -> "";
             case "version" ->
-                    word(rollout, "gitCommit")
+                    word(rollout, "causedBy.sha")
+                            .or(() -> word(rollout, "gitCommit"))
                             .filter(_ -> ResponseFields.text(rollout, "origin").equals("gitops"))
                             .map(commit -> "git revert " + commit)
                             .or(() ->

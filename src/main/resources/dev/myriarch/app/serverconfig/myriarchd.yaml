@@ -66,7 +66,7 @@ gitops:
   timeBudget: 60s                   # for reading a revision, and for checking it
   maxFiles: 10000                   # maximum YAML files per revision
   maxYamlBytes: 67108864            # maximum total size of YAML files
-  maxRepoBytes: 268435456           # maximum size of a checkout
+  maxRepoBytes: 268435456           # maximum size of a checkout, with the files outside path
   cloneDir: ""                      # where the clone is kept; empty: a temporary directory
   uiRepoWebUrl: ""                  # URL for viewing a file, with {commit} and {path}
   webhookSecret: ""                 # authenticates push webhooks; prefer webhookSecretFile

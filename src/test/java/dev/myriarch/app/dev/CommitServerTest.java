@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.platform.gen.CommitApprovalResultListDto;
 import dev.myriarch.platform.gen.CommitDetailDto;
 import dev.myriarch.platform.gen.CommitPageDto;
@@ -11,6 +12,7 @@ import dev.myriarch.platform.gen.CommitSummaryDto;
 import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.GitOpsIssueDto;
 import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.GitRepository;
 import dev.myriarch.testing.ProcessUnderTest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +88,72 @@ final class CommitServerTest {
                     .extracting(GitOpsIssueDto::code)
                     .contains("blueprint_not_found");
         }
+    }
+
+    @Test
+    void commitsOfOtherTeamsDoNotStandForAChangeInAMonorepo() throws Exception {
+        try (QuickstartInGit fleet = new QuickstartInGit(folder, CommitServerTest.class, "otel")) {
+            ApiClient api = fleet.api();
+            GitRepository git = fleet.repository();
+            git.git("checkout", "--quiet", "-b", "push");
+            git.commit("apps/before", "1");
+            fleet.edit("blueprints/base.yaml", "check_interval: 1s", "check_interval: 2s");
+            String change = git.commit("Check memory less often");
+            String head = git.commit("apps/after", "2");
+            git.git("checkout", "--quiet", "-B", "main");
+            fleet.awaitApprovals(3);
+            String later = fleet.commit("Release the shop");
+
+            assertThat(myrctl(fleet, "wait gitops --timeout=5s --for=" + change).exitCode())
+                    .isZero();
+            assertThat(myrctl(fleet, "wait gitops --timeout=1s --for=0123456789").exitCode())
+                    .isEqualTo(3);
+            String waitForRollout =
+                    "wait rollout linux-hosts --for=waiting_approval --timeout=1s --revision=";
+            assertThat(myrctl(fleet, waitForRollout + change.substring(0, 7)).exitCode()).isZero();
+            assertThat(myrctl(fleet, waitForRollout + later).exitCode()).isEqualTo(3);
+            CommitDetailDto detail = CommitDetailDto.read(api.get("/commits/" + change));
+            assertThat(detail.commit().sha()).isEqualTo(head);
+            assertThat(detail.commit().lastChange()).contains(change);
+            assertThat(detail.rollouts().getFirst().causedBy())
+                    .contains(new CommitTitleDto(change, "Check memory less often", "Test"));
+            assertThat(api.status("/commits/" + head + "?contains=%00")).isEqualTo(400);
+
+            Value reverted =
+                    api.answer("/fleets/linux-hosts/actions/revert", "{\"reason\":\"bad\"}");
+            git.git("checkout", "--quiet", "-b", "undo");
+            git.git(
+                    "-c",
+                    "alias.printed=!cd apps && " + ApiClient.text(reverted.at("pin"), "gitCommand"),
+                    "printed");
+            assertThat(git.git("diff", "--name-only", later))
+                    .isEqualTo("otel/blueprints/base.yaml");
+
+            git.git("checkout", "--quiet", "-B", "push", "main");
+            fleet.edit("blueprints/linux-host.yaml", "extends: base", "extends: bass");
+            String invalid = git.commit("Misspell the parent");
+            git.commit("apps/after", "3");
+            git.git("checkout", "--quiet", "-B", "main");
+            assertThat(myrctl(fleet, "wait gitops --timeout=1m --for=" + invalid).exitCode())
+                    .isEqualTo(1);
+            assertThat(
+                            CommitDetailDto.read(
+                                            api.get("/commits/" + fleet.commit("Release again")))
+                                    .commit()
+                                    .subject())
+                    .isEqualTo("Misspell the parent");
+        }
+    }
+
+    private CommandRun myrctl(QuickstartInGit fleet, String arguments) {
+        return CommandRun.in(
+                folder,
+                Map.of(
+                        "MYRCTL_SERVER",
+                        fleet.server().url().toString(),
+                        "MYRCTL_TOKEN",
+                        fleet.server().apiToken()),
+                arguments.split(" "));
     }
 
     private static List<String> subjects(ApiClient api, String query) {

@@ -35,15 +35,22 @@ final class QuickstartInGit implements AutoCloseable {
     private final DevServer server;
 
     QuickstartInGit(Path folder, Class<?> test) throws IOException {
-        files = QuickstartCopy.in(Files.createDirectory(folder.resolve("served")).resolve("fleet"));
+        this(folder, test, "");
+    }
+
+    /** With the quickstart in this directory of the repository {@code served/fleet}. */
+    QuickstartInGit(Path folder, Class<?> test, String path) throws IOException {
+        Path root = folder.resolve("served/fleet");
+        Files.createDirectories(root.resolve(path).getParent());
+        files = QuickstartCopy.in(root.resolve(path));
         files.write("policies/default.yaml", POLICY);
-        repository = GitRepository.in(files.folder(), test);
+        repository = GitRepository.in(root, test);
         repository.commit("Initial fleet");
         TestCertificate ca = TestCertificate.authority("ca");
         ca.writeCertificate(folder, "ca");
         git = new GitHttpServer(folder.resolve("served"), ca.issue("server"));
         Files.writeString(folder.resolve("token"), git.token());
-        Path settings = Files.writeString(folder.resolve("myriarchd.yaml"), settings(folder));
+        Path settings = Files.writeString(folder.resolve("myriarchd.yaml"), settings(folder, path));
         server =
                 DevServer.withSettings(
                         git.url("fleet/.git"), folder.resolve("state"), 24, settings);
@@ -53,16 +60,21 @@ final class QuickstartInGit implements AutoCloseable {
                 () -> total("/agents?configSync=in_sync&configSync=failed") == 24);
     }
 
-    private static String settings(Path folder) {
+    private static String settings(Path folder, String path) {
         return """
         gitops:
           pollInterval: 1s
+          path: "%2$s"
           uiRepoWebUrl: "https://git.example/fleet/-/blob/{commit}/{path}"
           auth: {username: myriarch, tokenFile: %1$s/token, caFile: %1$s/ca.crt}
         rollouts: {planInterval: 1s, tickInterval: 1s}
         outbound: {allowedCidrs: ["127.0.0.0/8", "::1/128"]}
         """
-                .formatted(folder);
+                .formatted(folder, path);
+    }
+
+    GitRepository repository() {
+        return repository;
     }
 
     DevServer server() {

@@ -9,6 +9,7 @@ import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.EarlierRevisionDto;
@@ -26,11 +27,13 @@ import java.util.function.Function;
  * Pins and revert plans as the API shows them. Thread-safe.
  *
  * @param names of principals by their references, without those that are gone
+ * @param gitPath {@code gitops.path}; empty for the root
  */
 public record RevertBodies(
         RenderedConfigs rendered,
         SecretRedactor redactor,
-        Function<Set<String>, Map<String, String>> names) {
+        Function<Set<String>, Map<String, String>> names,
+        String gitPath) {
 
     public FleetPinDto pin(Pin pin) {
         Pin.Request request = pin.request();
@@ -50,10 +53,14 @@ public record RevertBodies(
     }
 
     /** The options make it work for a range with or without merge commits. */
-    private static Optional<String> gitCommand(String range) {
-        return range.isEmpty()
-                ? Optional.empty()
-                : Optional.of("git revert --no-edit --first-parent -m 1 " + range);
+    private Optional<String> gitCommand(String range) {
+        String path = gitPath.replaceAll("^/+|/+$", "");
+        String commits =
+                path.isEmpty()
+                        ? "--first-parent -m 1 " + range
+                        : "-m 1 $(git rev-list --first-parent %s -- %s)"
+                                .formatted(range, ShellWords.quote(":/" + path));
+        return range.isEmpty() ? Optional.empty() : Optional.of("git revert --no-edit " + commits);
     }
 
     /**

@@ -94,7 +94,10 @@ public final class CommitHandlers {
                 new CommitDetailDto(
                                 commit,
                                 visible.issues(commit.sha()),
-                                rolloutHandlers.summaries(rolloutsOf(commit.sha(), scope), scope))
+                                rolloutHandlers.summaries(rolloutsOf(commit.sha(), scope), scope),
+                                request.required(Query.class)
+                                        .text("contains")
+                                        .map(hash -> visible.contains(commit.sha(), hash)))
                         .toValue());
     }
 

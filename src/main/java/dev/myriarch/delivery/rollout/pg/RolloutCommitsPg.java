@@ -29,7 +29,9 @@ public final class RolloutCommitsPg implements RolloutCommits {
 
     private static final String COMMITS =
             """
-            SELECT r.id, cause.revision, coalesce(c.author, '') AS author,
+            SELECT r.id, coalesce(c.author, '') AS author,
+              coalesce((SELECT convert_from(value, 'UTF8')::jsonb ->> 'lastChange' FROM kv
+                WHERE key = 'gitops/range/' || cause.revision), cause.revision) AS revision,
               coalesce(c.message, '') AS message, coalesce(c.committed_at, r.created_at) AS time
             """
                     + CAUSES

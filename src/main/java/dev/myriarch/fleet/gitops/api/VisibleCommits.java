@@ -127,6 +127,17 @@ public final class VisibleCommits {
         return summary(found.getFirst());
     }
 
+    /** See {@link CommitHistory#contains}. */
+    public boolean contains(String revision, String hash) {
+        String prefix = hash.toLowerCase(Locale.ROOT);
+        if (!HASH.matcher(prefix).matches()) {
+            throw new MyriarchException(
+                    ErrorCode.BAD_REQUEST,
+                    "contains must be a commit hash, or at least its first four characters");
+        }
+        return history.contains(revision, prefix);
+    }
+
     public List<GitOpsIssueDto> issues(String revision) {
         return visible(history.issues(revision).stream());
     }
@@ -165,11 +176,13 @@ public final class VisibleCommits {
         Commit commit = shown(entry.commit());
         return new CommitSummaryDto(
                 commit.sha(),
+                entry.lastChange(),
                 commit.subject(),
                 commit.message(),
                 commit.author(),
                 commit.time(),
-                commitUrl.map(template -> template.replace("{commit}", commit.sha())),
+                commitUrl.map(template ->
+                        template.replace("{commit}", entry.lastChange().orElse(commit.sha()))),
                 entry.result().text(),
                 entry.syncedAt(),
                 active.map(Snapshot::revision).equals(Optional.of(commit.sha())),

@@ -61,7 +61,7 @@ final class GitErrorMessages {
     }
 
     private static String tooLarge(GitSettings settings) {
-        return "the Git server sent more than %d bytes for one commit; see gitops.maxRepoBytes"
+        return "the Git server sent more than %d bytes for one commit; see gitops.maxRepoBytes, which counts files outside gitops.path too"
                 .formatted(settings.limits().bytes());
     }
 

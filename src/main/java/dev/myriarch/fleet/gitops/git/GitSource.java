@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.gitops.git;
 
+import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.lib.outbound.HttpOptions;
@@ -114,12 +115,10 @@ public final class GitSource implements RepositorySource, AutoCloseable {
             boolean done = false;
             try {
                 ObjectId commit = fetchNewest(transport, repository, 1);
-                Fetch content =
-                        new GitTree(repository, settings.path(), settings.limits().files())
-                                .read(commit);
+                Fetch content = tree(repository).read(commit);
                 Fetch complete =
                         content instanceof Fetch.Content found && since.isPresent()
-                                ? withAuthors(found, since.get(), transport, repository)
+                                ? withHistory(found, since.get(), transport, repository)
                                 : content;
                 done = true;
                 return complete;
@@ -132,20 +131,28 @@ public final class GitSource implements RepositorySource, AutoCloseable {
         }
     }
 
+    private GitTree tree(Repository repository) {
+        return new GitTree(repository, settings.path(), settings.limits().files());
+    }
+
     /** The files are there already, so that no history is in their way. */
-    private Fetch withAuthors(
+    private Fetch withHistory(
             Fetch.Content content, String since, Transport transport, Repository repository)
             throws IOException {
         ObjectId newest = ObjectId.fromString(content.revision());
         // The last revision may be that of a folder, from before a change of the settings.
-        if (!ObjectId.isId(since)
-                || !GitAuthors.areSeveral(repository, newest, ObjectId.fromString(since))) {
+        if (!ObjectId.isId(since) || since.equals(content.revision())) {
             return content;
         }
-        String emails = "";
+        GitHistory history =
+                new GitHistory(repository, tree(repository), ObjectId.fromString(since), newest);
+        Commit commit = history.isOneCommit() ? content.commit() : content.commit().by("");
         try {
-            fetchNewest(transport, repository, GitAuthors.MOST_COMMITS);
-            emails = GitAuthors.since(repository, newest, ObjectId.fromString(since));
+            int depth = history.depth();
+            if (depth > 1) {
+                fetchNewest(transport, repository, depth);
+            }
+            commit = history.describe();
         } catch (IOException e) {
             LOG.log(
                     Level.WARNING,
@@ -153,7 +160,7 @@ public final class GitSource implements RepositorySource, AutoCloseable {
                     newest.name());
             clone.drop();
         }
-        return new Fetch.Content(content.commit().by(emails), content.files(), content.issues());
+        return new Fetch.Content(commit, content.files(), content.issues());
     }
 
     /**

@@ -65,7 +65,11 @@ final class GitTree {
         }
     }
 
-    private Optional<ObjectId> folder(ObjectReader reader, RevCommit commit) throws IOException {
+    boolean isRoot() {
+        return path.isEmpty();
+    }
+
+    Optional<ObjectId> folder(ObjectReader reader, RevCommit commit) throws IOException {
         if (path.isEmpty()) {
             return Optional.of(commit.getTree());
         }
@@ -110,7 +114,7 @@ final class GitTree {
         }
     }
 
-    private static Commit describe(RevCommit commit) {
+    static Commit describe(RevCommit commit) {
         PersonIdent author = commit.getAuthorIdent();
         return new Commit(
                 commit.name(),

@@ -2,9 +2,11 @@ package dev.myriarch.fleet.gitops.model;
 
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A revision of the repository as people know it. That of a folder has neither author nor message.
+ * In a monorepo, author and message are those of {@link CommitRange#lastChange}.
  *
  * @param sha of a folder a hash of its files
  * @param author name, without address
@@ -12,8 +14,15 @@ import java.util.Objects;
  *     line; empty when one of them does not say
  * @param message at most {@link #LONGEST_MESSAGE} characters
  * @param time when it was committed; of a folder when it was first read
+ * @param range only from a Git source that could follow the history back to the revision before
  */
-public record Commit(String sha, String author, String authorEmails, String message, Instant time) {
+public record Commit(
+        String sha,
+        String author,
+        String authorEmails,
+        String message,
+        Instant time,
+        Optional<CommitRange> range) {
     /** Longer messages are cut: the rest is in the repository. */
     public static final int LONGEST_MESSAGE = 1000;
 
@@ -40,9 +49,14 @@ public record Commit(String sha, String author, String authorEmails, String mess
         this(sha, author, "", message, time);
     }
 
+    /** Without a range. */
+    public Commit(String sha, String author, String authorEmails, String message, Instant time) {
+        this(sha, author, authorEmails, message, time, Optional.empty());
+    }
+
     /** The same with all who wrote what came with it. */
     public Commit by(String emails) {
-        return new Commit(sha, author, emails, message, time);
+        return new Commit(sha, author, emails, message, time, range);
     }
 
     /** A revision of a folder. */

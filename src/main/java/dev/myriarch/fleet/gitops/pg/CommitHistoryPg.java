@@ -17,7 +17,9 @@ public final class CommitHistoryPg implements CommitHistory {
             SELECT s.at, s.revision, s.result, s.errors, s.warnings,
               jsonb_build_object('changed', s.changed_objects,
                 'affected', coalesce(to_jsonb(s.affected_objects), s.changed_objects))::text AS objects,
-              c.author AS commit_author, c.message AS commit_message, c.committed_at AS commit_time
+              c.author AS commit_author, c.message AS commit_message, c.committed_at AS commit_time,
+              (SELECT nullif(convert_from(value, 'UTF8')::jsonb ->> 'lastChange', s.revision) FROM kv
+                WHERE key = 'gitops/range/' || s.revision) AS last_change
             """;
 
     private static final String COMMITS =
@@ -78,6 +80,20 @@ public final class CommitHistoryPg implements CommitHistory {
 
     @Override
     public List<Entry> find(String prefix) {
+        List<Entry> synced = synced(prefix);
+        return synced.isEmpty()
+                ? StoredRanges.revisionsWith(jdbc, prefix).stream()
+                        .flatMap(revision -> synced(revision).stream())
+                        .toList()
+                : synced;
+    }
+
+    @Override
+    public boolean contains(String revision, String prefix) {
+        return StoredRanges.contains(jdbc, revision, prefix);
+    }
+
+    private List<Entry> synced(String prefix) {
         return jdbc.list(FIND, parameters -> parameters.text(prefix), CommitHistoryPg::entry);
     }
 
@@ -95,6 +111,7 @@ public final class CommitHistoryPg implements CommitHistory {
         JsonObject objects = JsonObject.readStored(row.text("objects"), "the objects of a sync");
         return new Entry(
                 StoredSyncs.commit(row, row.text("revision"), "commit", at),
+                row.optionalText("last_change"),
                 SyncResult.of(row.text("result")),
                 at,
                 objects.texts("changed"),

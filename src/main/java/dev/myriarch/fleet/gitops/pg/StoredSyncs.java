@@ -76,18 +76,21 @@ final class StoredSyncs {
     /** The history ends after some weeks, and the commits with it. */
     private static final String FORGET_COMMITS =
             """
-            DELETE FROM gitops_commits c
+            WITH forgotten AS (DELETE FROM gitops_commits c
             WHERE NOT EXISTS (SELECT FROM gitops_syncs s WHERE s.revision = c.revision)
               AND NOT EXISTS (
                 SELECT FROM gitops_status
-                WHERE c.revision IN (applied_revision, latest_revision))
+                WHERE c.revision IN (applied_revision, latest_revision)) RETURNING revision)
+            DELETE FROM kv WHERE key IN (SELECT 'gitops/range/' || revision FROM forgotten)
             """;
 
     private StoredSyncs() {}
 
     /** Notes who made a revision that is new. */
-    static void addCommit(Jdbc jdbc, Commit commit) {
+    static void addCommit(Jdbc jdbc, Commit found) {
         jdbc.update(FORGET_COMMITS, Jdbc.Binder.NONE);
+        Commit commit = StoredRanges.inherit(jdbc, found);
+        commit.range().ifPresent(range -> StoredRanges.add(jdbc, commit.sha(), range));
         jdbc.update(
                 ADD_COMMIT,
                 parameters ->

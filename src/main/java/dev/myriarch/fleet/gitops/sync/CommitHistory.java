@@ -4,6 +4,7 @@ import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Issue;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The commits that syncs have applied or rejected, each with its latest such sync. Thread-safe. */
@@ -11,18 +12,26 @@ public interface CommitHistory {
     /** The newest first. */
     Page list(Filter filter, int limit, int offset);
 
-    /** The commits whose hash begins with {@code prefix}; at most two. */
+    /**
+     * The commits whose hash begins with {@code prefix}, or else those with which such a commit was
+     * synced; at most two.
+     */
     List<Entry> find(String prefix);
+
+    /** Whether the revision, or an ancestor from the 1,000 syncs before it, has this prefix. */
+    boolean contains(String revision, String prefix);
 
     /** The errors and warnings of a revision; none if they were not recorded. */
     List<Issue> issues(String revision);
 
     /**
+     * @param lastChange the commit that gives it its title, if that is an earlier one
      * @param changedObjects keys of the objects that it added, edited or removed
      * @param affectedObjects keys of the fleets and blueprints whose rendering it can change
      */
     record Entry(
             Commit commit,
+            Optional<String> lastChange,
             SyncResult result,
             Instant syncedAt,
             List<String> changedObjects,

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
+import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.CommitRange;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch;
@@ -395,6 +397,81 @@ final class GitSourceServerTest {
         assertThat(authors(Optional.of(first)))
                 .isEqualTo("ada@example.org\nbob@example.org\neve@example.org\ntest@example.org");
         assertThat(authors(Optional.of(squashed))).isEqualTo("ada@example.org\nbob@example.org");
+    }
+
+    @Test
+    void onlyCommitsThatChangeThePathGiveTitleAndAuthors() {
+        String first = startMonorepo();
+        String change = commitBy("ada", "otel/a.yaml");
+        String other = commitBy("bob", "otel-apps/x");
+
+        Commit commit = content(Optional.of(first)).commit();
+
+        assertThat(commit.sha()).isEqualTo(other);
+        assertThat(commit.subject()).isEqualTo("Change otel/a.yaml");
+        assertThat(commit.authorEmails()).isEqualTo("ada@example.org");
+        assertThat(commit.range())
+                .contains(new CommitRange(first, List.of(change, other), Optional.of(change)));
+    }
+
+    @Test
+    void oneCommitElsewhereIsNoChangeWithAnEmptyOrAUsedClone() {
+        String known = startMonorepo();
+        for (String file : List.of("apps/x", "apps/y")) {
+            String next = commitBy("bob", file);
+            assertThat(content(Optional.of(known)).commit().range())
+                    .contains(new CommitRange(known, List.of(next), Optional.empty()));
+            known = next;
+        }
+    }
+
+    @Test
+    void aMergeCountsOnlyIfItChangesThePathHoweverLongItsBranchIs() {
+        String first = startMonorepo();
+        repository.git("checkout", "--quiet", "-b", "shop");
+        for (int i = 0; i <= GitAuthors.MOST_COMMITS; i++) {
+            commitBy("bob@example.org");
+        }
+        repository.git("checkout", "--quiet", "-b", "feature", "main");
+        commitBy("ada", "otel/a.yaml");
+        commitBy("eve", "apps/x");
+        repository.git("checkout", "--quiet", "main");
+        repository.git("merge", "--quiet", "--no-ff", "--message", "Merge feature", "feature");
+        repository.git("merge", "--quiet", "--no-ff", "--message", "Merge shop", "shop");
+
+        Commit commit = content(Optional.of(first)).commit();
+
+        assertThat(commit.subject()).isEqualTo("Merge feature");
+        assertThat(commit.authorEmails()).isEqualTo("ada@example.org\ntest@example.org");
+    }
+
+    @Test
+    void aMergeThatDiscardsAChangeCounts() {
+        String first = startMonorepo();
+        String known = commitBy("ada", "otel/a.yaml");
+        repository.git("reset", "--quiet", "--hard", first);
+        repository.git(
+                "merge", "--quiet", "--no-ff", "--strategy=ours", "--message", "Undo", known);
+
+        assertThat(authors(Optional.of(known))).isEqualTo("test@example.org");
+    }
+
+    private String startMonorepo() {
+        source.close();
+        source = source("main", "otel", 1 << 20);
+        return repository.commit("otel/a.yaml", "one");
+    }
+
+    private String commitBy(String name, String file) {
+        repository.commit(file, name);
+        repository.git(
+                "commit",
+                "--quiet",
+                "--amend",
+                "--no-edit",
+                "--author",
+                "A <" + name + "@example.org>");
+        return repository.git("rev-parse", "HEAD");
     }
 
     private void commitBy(String email) {
