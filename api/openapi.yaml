@@ -5188,6 +5188,22 @@ components:
         contains:
           type: boolean
           description: Whether the commit in the parameter `contains` is this one or a known ancestor
+        withoutRollout:
+          type: array
+          description: The affected fleets that have no rollout of an applied commit; at most 200
+          items: {$ref: "#/components/schemas/MissingRollout"}
+    MissingRollout:
+      type: object
+      required: [fleetName, reason, text]
+      properties:
+        fleetName: {type: string}
+        reason:
+          type: string
+          enum:
+            [later_commit, fleet_deleted, pinned, changes_stopped, previous_rollout, pending, stopped_rollout,
+             render_error, no_change]
+        text: {type: string}
+        rolloutId: {type: string, format: uuid, description: The rollout that the text names}
     CommitApproval:
       type: object
       properties:

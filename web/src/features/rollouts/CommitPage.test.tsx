@@ -60,6 +60,29 @@ it('says that no host has run the change when the canary was skipped', async () 
   screen.getByText(/6 skipped \(6 unhealthy before\)/);
 });
 
+it('says why a fleet waits, and links the rollout that it waits for', async () => {
+  const api = await startApi();
+  const { commit } = await get('/commits/{sha}', { path: { sha: 'a1b2c3d' } });
+  const why = {
+    fleetName: 'web',
+    reason: 'previous_rollout',
+    text: 'it waits for the restart',
+    rolloutId: WAITING,
+  };
+  api.override('/commits', {
+    status: 200,
+    body: {
+      commit: { ...commit, fleets: ['web'] },
+      issues: [],
+      rollouts: [],
+      withoutRollout: [why],
+    },
+  });
+  show('a1b2c3d');
+  const line = within(await screen.findByText(/it waits for the restart/));
+  expect(line.getByText('Open that rollout').getAttribute('href')).toBe(`/rollouts/${WAITING}`);
+});
+
 it('says that there is no such commit, and shows an error', async () => {
   const api = await startApi();
   show('ffff');

@@ -13,7 +13,6 @@ import { commitStatus } from '../../shared/ui/CommitList';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Hash } from '../../shared/ui/Hash';
 import { IssueList } from '../../shared/ui/IssueList';
-import { NameLinks } from '../../shared/ui/NameLinks';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
@@ -41,8 +40,7 @@ export default function CommitPage() {
             title="The sync history has no such commit"
             action={<Link to="/commits">All commits</Link>}
           >
-            The server has not synced it yet, or has removed it with old history.{' '}
-            <code>{sha}</code>
+            The server has not synced it yet, or has removed it with old history. <code>{sha}</code>
           </EmptyState>
         </>
       ) : (
@@ -54,7 +52,8 @@ export default function CommitPage() {
   );
 }
 
-function View({ detail: { commit, issues, rollouts } }: { detail: CommitDetail }) {
+function View({ detail }: { detail: CommitDetail }) {
+  const { commit, issues, rollouts } = detail;
   const [approving, setApproving] = useState(false);
   const refused = useRefusal(PERMISSION);
   const waiting = rollouts.filter((rollout) => rollout.status === 'waiting_approval');
@@ -110,7 +109,7 @@ function View({ detail: { commit, issues, rollouts } }: { detail: CommitDetail }
                 <p>There is no diff of configurations, because the commit has no rollout.</p>
               )}
             </Panel>
-            <Rollouts commit={commit} rollouts={rollouts} />
+            <Rollouts {...detail} />
           </>
         )}
       </div>
@@ -125,23 +124,35 @@ function View({ detail: { commit, issues, rollouts } }: { detail: CommitDetail }
   );
 }
 
-function Rollouts({ commit, rollouts }: Pick<CommitDetail, 'commit' | 'rollouts'>) {
+function Rollouts({ commit, rollouts, withoutRollout }: CommitDetail) {
   const without = commit.fleets.filter(
     (fleet) => !rollouts.some((each) => each.fleetName === fleet),
   );
   return (
-    <Panel title="Rollouts" note="by fleet" flush>
-      {rollouts.length > 0 && <RolloutList rollouts={rollouts} titled={false} />}
+    <>
+      {(rollouts.length > 0 || without.length === 0) && (
+        <Panel title="Rollouts" note="by fleet" flush>
+          {rollouts.length > 0 ? (
+            <RolloutList rollouts={rollouts} titled={false} />
+          ) : (
+            <EmptyState icon="checkCircle" title="This commit affects no fleet" />
+          )}
+        </Panel>
+      )}
       {without.length > 0 && (
-        <EmptyState icon="info" title="Affected fleets without a rollout of this commit">
-          <NameLinks of="fleets" names={without} />
-          No agent's configuration changed, the fleet is pinned, its previous rollout has to finish
-          first, or a later commit includes the change.
-        </EmptyState>
+        <Panel title="Fleets without a rollout" note="of this commit">
+          {without.map((fleet) => {
+            const why = withoutRollout?.find((each) => each.fleetName === fleet);
+            return (
+              <p key={fleet}>
+                <Link to={`/fleets/${encodeURIComponent(fleet)}`}>{fleet}</Link>
+                {why && `: ${why.text}. `}
+                {why?.rolloutId && <Link to={`/rollouts/${why.rolloutId}`}>Open that rollout</Link>}
+              </p>
+            );
+          })}
+        </Panel>
       )}
-      {rollouts.length + without.length === 0 && (
-        <EmptyState icon="checkCircle" title="This commit affects no fleet" />
-      )}
-    </Panel>
+    </>
   );
 }

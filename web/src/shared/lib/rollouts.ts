@@ -232,7 +232,14 @@ function resultsText({ counts, failures }: RolloutSummary | Rollout): string {
   return `${counts.succeeded} succeeded, ${failed} failed, ${counts.skipped} skipped${unhealthy}${back}`;
 }
 
-function nextStep({ kind }: RolloutSummary | Rollout): string {
+/** What to do after failures. A commit does not replace a restart, and a revert has no safe rollback. */
+function nextStep({ kind, purpose }: RolloutSummary | Rollout): string {
+  if (purpose === 'restart') {
+    return 'Next: repair the files or secrets on the hosts and retry, or abort. Commits for this fleet wait until the restart ends.';
+  }
+  if (purpose === 'revert') {
+    return 'Next: repair the hosts or the backend and retry, or revert to another revision. Agents that the revert has not reached still run the reverted change.';
+  }
   const fix = kind === 'config' ? 'commit a fix' : 'choose another version';
   return `Next: ${fix}, which replaces this rollout, or roll back. If the fault is on the hosts, repair them and retry.`;
 }

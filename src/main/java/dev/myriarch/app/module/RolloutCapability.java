@@ -15,6 +15,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.api.CommitHandlers;
 import dev.myriarch.delivery.rollout.api.CommitLookup;
 import dev.myriarch.delivery.rollout.api.FleetsBehind;
+import dev.myriarch.delivery.rollout.api.MissingRollouts;
 import dev.myriarch.delivery.rollout.api.PolicyHandlers;
 import dev.myriarch.delivery.rollout.api.RolloutChanges;
 import dev.myriarch.delivery.rollout.api.RolloutHandlers;
@@ -215,16 +216,22 @@ public final class RolloutCapability implements Capability {
                         lookup,
                         runner::act,
                         new PrincipalNamesPg(core.database())::find);
+        this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops.path());
         this.commits =
                 new CommitHandlers(
                         lookup,
+                        new MissingRollouts(
+                                core.repository().snapshot(),
+                                lookup.links(),
+                                rollouts,
+                                fleet -> reverts.pin(fleet).isPresent(),
+                                readOnly::isOn),
                         rollouts,
                         handlers,
                         runner::act,
                         new AuditLogPg(core.database()),
                         core.clock());
         this.versions = new VersionWiring(core, launching.components(), runner, handlers::summary);
-        this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops.path());
         this.gauges = new RolloutGauges(rollouts, core.leadership(), core.metrics());
         this.windows =
                 new WindowHandlers(

@@ -23,7 +23,22 @@ public final class CommitDescription {
         out.lines("Changed objects", detail.at("commit").at("changedObjects").textsOrEmpty());
         out.issues("issues");
         out.rollouts("Rollouts", "rollouts");
+        out.lines(
+                "Fleets without a rollout",
+                ResponseFields.list(detail, "withoutRollout").stream()
+                        .map(CommitDescription::reason)
+                        .toList());
         return out.toString();
+    }
+
+    private static String reason(Value fleet) {
+        return "%s: %s%s"
+                .formatted(
+                        ResponseFields.text(fleet, "fleetName"),
+                        ResponseFields.text(fleet, "text"),
+                        DescriptionBuilder.around(
+                                " (rollout %s)",
+                                ShortId.of(ResponseFields.text(fleet, "rolloutId"))));
     }
 
     public static String status(Value commit) {

@@ -25,17 +25,27 @@ final class NextCommands {
         boolean hasFailures =
                 severities.contains("fail") || ResponseFields.number(rollout, "counts.failed") > 0;
         boolean isLeftChanged = ResponseFields.at(rollout, "stillChanged").isPresent();
+        String kind = RolloutDescription.kind(rollout);
+        boolean isChange = !kind.equals("restart") && !kind.equals("revert");
         List<List<String>> rows = new ArrayList<>();
-        if (!open.isEmpty() || (hasFailures && isLeftChanged)) {
-            add(
-                    rows,
-                    command(rollout, "rollback", "rollback", ""),
-                    "undo the change on every host");
+        if (!open.isEmpty() || (hasFailures && (isLeftChanged || isStopped(rollout)))) {
+            if (isChange) {
+                add(
+                        rows,
+                        command(rollout, "rollback", "rollback", ""),
+                        "undo the change on every host");
+            }
             if (hasFailures) {
                 add(
                         rows,
                         command(rollout, "retry-failed", "retry", ""),
                         "try again after repairing a host or backend");
+            }
+            if (!isChange) {
+                add(
+                        rows,
+                        command(rollout, "abort", "abort", ""),
+                        "leave the other hosts as they are");
             }
         }
         if (severities.contains("regression")) {
@@ -47,7 +57,14 @@ final class NextCommands {
         List<String> lines = new ArrayList<>();
         TextTable.of(rows).lines().forEach(line -> lines.add("  " + line));
         if (!lines.isEmpty()) {
-            lines.addFirst(status.equals("paused") ? "Next, commit a fix or run:" : "Next:");
+            lines.addFirst(
+                    isChange && status.equals("paused")
+                            ? "Next, %s or run:"
+                                    .formatted(
+                                            kind.equals("version")
+                                                    ? "choose another version"
+                                                    : "commit a fix")
+                            : "Next:");
         }
         return lines;
     }
@@ -84,12 +101,15 @@ final class NextCommands {
                 .orElse("");
     }
 
-    /** Empty for a restart, which changes nothing that could be reverted. */
+    /**
+     * Empty for a restart, which changes nothing, and for a revert, whose previous revision is the
+     * bad one.
+     */
     private static String revert(Value rollout, String cause) {
         String fleet = ShellWords.quote(ResponseFields.text(rollout, "fleetName"));
         String reason = " --reason '%s: rollout %s'".formatted(cause, id(rollout));
         return switch (RolloutDescription.kind(rollout)) {
-            case "restart" -> "";
+            case "restart", "revert" -> "";
             case "version" ->
                     word(rollout, "causedBy.sha")
                             .or(() -> word(rollout, "gitCommit"))

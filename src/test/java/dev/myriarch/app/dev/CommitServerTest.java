@@ -12,6 +12,7 @@ import dev.myriarch.platform.gen.CommitSummaryDto;
 import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.GitOpsIssueDto;
 import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.Await;
 import dev.myriarch.testing.GitRepository;
 import dev.myriarch.testing.ProcessUnderTest;
 import java.nio.file.Path;
@@ -142,6 +143,45 @@ final class CommitServerTest {
                                     .commit()
                                     .subject())
                     .isEqualTo("Misspell the parent");
+        }
+    }
+
+    @Test
+    void aCommitNamesThePausedRestartOrThePinThatItWaitsFor() throws Exception {
+        try (QuickstartInGit fleet = new QuickstartInGit(folder, CommitServerTest.class)) {
+            ApiClient api = fleet.api();
+            String reason = "{\"reason\":\"test\"}";
+            String restart =
+                    ApiClient.text(
+                            api.answer("/fleets/windows-hosts/actions/restart", reason),
+                            "rolloutId");
+            fleet.awaitApprovals(1);
+            api.answer("/rollouts/" + restart + "/actions/pause", reason);
+            assertThat(ApiClient.text(api.get("/rollouts/" + restart).at("waiting"), "next"))
+                    .isEqualTo("an operator resumes, retries or aborts");
+
+            fleet.edit("blueprints/base.yaml", "check_interval: 1s", "check_interval: 2s");
+            String sha = fleet.commit("Check memory less often");
+            fleet.awaitApprovals(2);
+            assertThat(myrctl(fleet, "describe commit " + sha).out())
+                    .contains(
+                            "windows-hosts: it waits for the fleet's restart, which is paused",
+                            restart.substring(restart.length() - 8))
+                    .doesNotContain("linux-hosts: ");
+
+            api.answer("/fleets/linux-hosts/actions/revert", reason);
+            fleet.edit(
+                    "blueprints/base.yaml",
+                    "check_interval: 2s",
+                    "check_interval: 2s\n        min_gc_interval_when_hard_limited: 5s");
+            String held = fleet.commit("Collect garbage less often");
+            Await.until(
+                    "the pin as the reason",
+                    Duration.ofMinutes(1),
+                    () ->
+                            myrctl(fleet, "describe commit " + held)
+                                    .out()
+                                    .contains("linux-hosts: the fleet is pinned"));
         }
     }
 

@@ -23,6 +23,7 @@ import dev.myriarch.platform.gen.CommitApprovalResultListDto;
 import dev.myriarch.platform.gen.CommitDetailDto;
 import dev.myriarch.platform.gen.CommitSummaryDto;
 import dev.myriarch.platform.gen.CommitWaveDto;
+import dev.myriarch.platform.gen.MissingRolloutDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Query;
 import java.io.IOException;
@@ -37,7 +38,10 @@ import java.util.stream.Collectors;
 
 /** Commits with their rollouts, and one approval for all of them. Thread-safe. */
 public final class CommitHandlers {
+    private static final int MAX_EXPLAINED_FLEETS = 200;
+
     private final CommitLookup commits;
+    private final MissingRollouts missing;
     private final RolloutStore rollouts;
     private final RolloutHandlers rolloutHandlers;
     private final RolloutHandlers.Actor actor;
@@ -46,12 +50,14 @@ public final class CommitHandlers {
 
     public CommitHandlers(
             CommitLookup commits,
+            MissingRollouts missing,
             RolloutStore rollouts,
             RolloutHandlers rolloutHandlers,
             RolloutHandlers.Actor actor,
             AuditLog audit,
             InstantSource clock) {
         this.commits = commits;
+        this.missing = missing;
         this.rollouts = rollouts;
         this.rolloutHandlers = rolloutHandlers;
         this.actor = actor;
@@ -90,15 +96,26 @@ public final class CommitHandlers {
         FleetScope scope = scope(request);
         VisibleCommits visible = commits.visible().apply(scope);
         CommitSummaryDto commit = visible.find(request.path("sha"));
+        List<Rollout> own = rolloutsOf(commit.sha(), scope);
         return ApiResponse.json(
                 new CommitDetailDto(
                                 commit,
                                 visible.issues(commit.sha()),
-                                rolloutHandlers.summaries(rolloutsOf(commit.sha(), scope), scope),
+                                rolloutHandlers.summaries(own, scope),
                                 request.required(Query.class)
                                         .text("contains")
-                                        .map(hash -> visible.contains(commit.sha(), hash)))
+                                        .map(hash -> visible.contains(commit.sha(), hash)),
+                                Optional.of(withoutRollout(commit, own)))
                         .toValue());
+    }
+
+    private List<MissingRolloutDto> withoutRollout(CommitSummaryDto commit, List<Rollout> own) {
+        return commit.fleets().stream()
+                .filter(fleet ->
+                        own.stream().noneMatch(each -> each.change().fleet().equals(fleet)))
+                .limit(MAX_EXPLAINED_FLEETS)
+                .map(fleet -> missing.explain(fleet, commit.syncedAt()))
+                .toList();
     }
 
     private List<Rollout> rolloutsOf(String sha, FleetScope scope) {

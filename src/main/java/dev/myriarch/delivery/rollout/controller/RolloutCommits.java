@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.gitops.model.Commit;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -16,4 +17,7 @@ public interface RolloutCommits {
 
     /** The rollouts of a commit, at most 500; live ones first, then by fleet, the newest first. */
     List<RolloutId> rolloutsOf(String sha);
+
+    /** For a commit that was synced at this time and has no rollout in the fleet. */
+    FleetBacklog backlog(String fleet, Instant syncedAt);
 }

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -142,7 +143,7 @@ final class WaitingTexts {
                                     isStarted
                                             ? "its next reports decide"
                                             : "that host passes the data flow check");
-            case OPERATOR -> "an operator resumes, retries, rolls back or aborts";
+            case OPERATOR -> operatorChoices(context.rollout());
             case OUTDATED -> "a new rollout replaces this one";
             case LEADER -> "a replica becomes leader, usually within seconds";
             case READ_ONLY -> "an administrator allows changes again";
@@ -204,15 +205,20 @@ final class WaitingTexts {
 
     static Waiting operator(Rollout rollout) {
         Rollout.State state = rollout.state();
-        return rollout(
-                Code.OPERATOR,
-                state,
-                state.reason(),
-                state.status() == RolloutStatus.FAILED
-                        ? "an operator retries, rolls back or aborts"
-                        : !DataFlowNotes.pausing(rollout).isEmpty()
-                                ? "an operator accepts each finding, commits a fix or rolls back, or the cause goes away"
-                                : "an operator resumes, retries, rolls back or aborts");
+        return rollout(Code.OPERATOR, state, state.reason(), operatorChoices(rollout));
+    }
+
+    /** A restart has no rollback, and that of a revert would restore the reverted change. */
+    private static String operatorChoices(Rollout rollout) {
+        boolean isChange = RolloutPurpose.of(rollout) == RolloutPurpose.CHANGE;
+        String end = isChange ? ", rolls back or aborts" : " or aborts";
+        if (rollout.state().status() == RolloutStatus.FAILED) {
+            return "an operator retries" + end;
+        }
+        return DataFlowNotes.pausing(rollout).isEmpty()
+                ? "an operator resumes, retries" + end
+                : "an operator accepts each finding%s, or the cause goes away"
+                        .formatted(isChange ? ", commits a fix or rolls back" : end);
     }
 
     private static Waiting rollout(Code code, Rollout.State state, String text, String next) {

@@ -1,0 +1,102 @@
+package dev.myriarch.delivery.rollout.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.ActionPrecondition;
+import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
+import dev.myriarch.platform.gen.MissingRolloutDto;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class MissingRolloutsPgTest {
+    private static final String CHANGE = "extensions: {pprof: {}}\n";
+
+    private final FleetInDatabase fleet =
+            new FleetInDatabase("waves: [{name: all, percent: 100, requireApproval: true}]\n");
+    private boolean areChangesStopped;
+    private final MissingRollouts missing =
+            new MissingRollouts(
+                    fleet.snapshot(),
+                    new RolloutCommitsPg(fleet.database()),
+                    fleet.rollouts(),
+                    _ -> false,
+                    () -> areChangesStopped);
+
+    @BeforeEach
+    void connect() {
+        commit("r1", "");
+        fleet.connect(1, Map.of());
+        fleet.applied(1);
+        fleet.run();
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    private Instant commit(String revision, String more) {
+        fleet.clock().advance(Duration.ofMinutes(1));
+        fleet.activate(revision, more);
+        return fleet.clock().instant();
+    }
+
+    @Test
+    void aCommitWaitsWhileChangesAreStoppedAndArrivesWithALaterOne() {
+        Instant synced = commit("r2", "extensions: {zpages: {}}\n");
+        assertThat(missing.explain("f", synced).reason()).isEqualTo("pending");
+        areChangesStopped = true;
+        assertThat(missing.explain("f", synced).reason()).isEqualTo("changes_stopped");
+
+        commit("r3", CHANGE);
+        fleet.run();
+
+        assertThat(missing.explain("f", synced).reason()).isEqualTo("later_commit");
+        assertThat(missing.explain("f", synced).rolloutId()).contains(fleet.rollout().id().uuid());
+    }
+
+    @Test
+    void aCommitThatChangesNothingDoesNotWaitForTheLiveRollout() {
+        commit("r2", CHANGE);
+        fleet.run();
+        Instant synced = commit("r3", CHANGE);
+
+        assertThat(missing.explain("f", synced).reason()).isEqualTo("no_change");
+        assertThat(missing.explain("gone", synced).reason()).isEqualTo("fleet_deleted");
+    }
+
+    @Test
+    void aCommitThatKeepsAnAbortedChangeNamesThatRollout() {
+        commit("r2", CHANGE);
+        fleet.run();
+        UUID aborted =
+                fleet.replica()
+                        .act(
+                                fleet.rollout().id(),
+                                new EngineEvent.Requested(
+                                        OperatorAction.ABORT,
+                                        new Person("user:ada", Optional.empty()),
+                                        "bad"),
+                                ActionPrecondition.NONE)
+                        .id()
+                        .uuid();
+        Instant synced = commit("r3", CHANGE);
+        fleet.run();
+        fleet.connect(2, Map.of());
+
+        MissingRolloutDto reason = missing.explain("f", synced);
+
+        assertThat(reason.reason()).isEqualTo("stopped_rollout");
+        assertThat(reason.rolloutId()).contains(aborted);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.myriarch.myrctl.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.json.Json;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class NextCommandsTest {
+    private static String advice(String kind, String purpose, String status) {
+        String rollout =
+                """
+                {"id": "01990000-0000-7000-8000-0000aabbccdd", "fleetName": "web", "kind": "%s", "purpose": "%s",
+                 "status": "%s", "counts": {"failed": 1}, "stillChanged": {"agents": 1}, "origin": "gitops",
+                 "previousRevision": "bad1234", "gitCommit": "bbb2222", "causedBy": {"sha": "aaa1111"},
+                 "actions": [{"action": "rollback", "allowed": true}, {"action": "retry-failed", "allowed": true},
+                             {"action": "abort", "allowed": true}]}
+                """
+                        .formatted(kind, purpose, status);
+        return String.join("\n", NextCommands.of(Json.read(rollout), List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart", "revert"})
+    void aRestartOrRevertIsNeitherFixedByACommitNorUndone(String purpose) {
+        assertThat(advice("config", purpose, "paused"))
+                .contains("rollout retry", "rollout abort")
+                .doesNotContain("commit", "rollback");
+        assertThat(advice("config", purpose, "aborted")).doesNotContain("bad1234");
+    }
+
+    @Test
+    void aVersionIsUndoneByRevertingTheCommitThatChangedItsFleet() {
+        assertThat(advice("version", "change", "aborted")).contains("git revert aaa1111");
+    }
+}
