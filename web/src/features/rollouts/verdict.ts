@@ -1,6 +1,11 @@
 import type { AnalysisFinding, Rollout } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
-import { type Headline, headlineOf, isStoppedByFailures } from '../../shared/lib/rollouts';
+import {
+  type Headline,
+  headlineOf,
+  isStoppedByFailures,
+  stepAfterFailures,
+} from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 
 /** The most severe first. */
@@ -51,15 +56,19 @@ export function rolledBackText(back: NonNullable<Rollout['rolledBackAfterFailure
   return `Returned to the previous configuration: ${names}`;
 }
 
-function nextStep({ kind, purpose }: Rollout, { severity }: AnalysisFinding): string {
+function nextStep(rollout: Rollout, { severity }: AnalysisFinding): string {
+  const { kind, purpose } = rollout;
+  const isChange = purpose !== 'restart' && purpose !== 'revert';
   const fix = kind === 'config' ? 'commit a fix' : 'choose another version';
   switch (severity) {
     case 'fail':
+      if (!isChange) return stepAfterFailures(rollout);
       return `Next: roll back, or ${fix}, which replaces this rollout.`;
     case 'pause':
-      return 'Next: accept the finding if it is intended; otherwise roll back.';
+      return `Next: accept the finding if it is intended; otherwise ${isChange ? 'roll back' : 'abort'}.`;
     case 'regression':
       if (purpose === 'restart') return 'Next: check the files and secrets read at startup.';
+      if (purpose === 'revert') return 'Next: check the backend, or commit a fix.';
       return `Next: if this change is the cause, ${kind === 'config' ? 'revert it' : fix}.`;
   }
 }

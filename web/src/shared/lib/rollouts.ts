@@ -233,7 +233,7 @@ function resultsText({ counts, failures }: RolloutSummary | Rollout): string {
 }
 
 /** What to do after failures. A commit does not replace a restart, and a revert has no safe rollback. */
-function nextStep({ kind, purpose }: RolloutSummary | Rollout): string {
+export function stepAfterFailures({ kind, purpose }: RolloutSummary | Rollout): string {
   if (purpose === 'restart') {
     return 'Next: repair the files or secrets on the hosts and retry, or abort. Commits for this fleet wait until the restart ends.';
   }
@@ -250,7 +250,7 @@ export function headlineOf(rollout: RolloutSummary | Rollout): Headline {
   const asksOperator = rollout.status === 'paused' && rollout.waiting?.code === 'operator';
   return {
     ...stateOf(rollout),
-    ...(stopped && asksOperator && { tone: 'failed', detail: nextStep(rollout) }),
+    ...(stopped && asksOperator && { tone: 'failed', detail: stepAfterFailures(rollout) }),
     results: finalCount(rollout.counts) > 0 ? resultsText(rollout) : undefined,
     error: rollout.failures?.mostCommonError,
   };

@@ -46,11 +46,12 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
               UNION
               SELECT s.revision FROM gitops_syncs s JOIN waits l
                 ON s.at > l.created_at AND s.at <= l.ended_at
-              WHERE s.result = 'applied') brought
+              WHERE s.result = 'applied' AND s.changed_objects <> '[]') brought
             LEFT JOIN gitops_commits c USING (revision)
             UNION
             SELECT coalesce(emails, ''), status IN ('aborted', 'failed', 'rolled_back') FROM last
-            WHERE status <> 'completed'
+            WHERE status <> 'completed' OR (SELECT policy ->> 'joining' = 'waves' FROM rollouts WHERE id = last.id)
+              AND NOT EXISTS (SELECT FROM rollout_counts WHERE rollout_id = last.id AND status = 'succeeded' AND targets > 0)
             """;
 
     /**

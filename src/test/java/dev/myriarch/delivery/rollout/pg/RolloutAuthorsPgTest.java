@@ -44,6 +44,34 @@ final class RolloutAuthorsPgTest {
         assertThat(authors("r3")).contains("ada@example.com");
     }
 
+    @Test
+    void aCommitOutsideThePathDoesNotPassAuthorsOnToTheNextRollout() {
+        fleet.run();
+        commitElsewhere("r2", "r3");
+        fleet.applied(1);
+        finish();
+        commit("bob", "r4", "");
+
+        assertThat(authors("r4")).contains("bob@example.com");
+    }
+
+    @Test
+    void theAuthorOfAChangeThatAnOfflineFleetMissedStillCounts() {
+        fleet.disconnect(1);
+        finish();
+        commit("bob", "r3", CHANGE);
+
+        assertThat(authors("r3")).contains("ada@example.com\nbob@example.com");
+    }
+
+    private void finish() {
+        for (int step = 0; step < 6; step++) {
+            fleet.run();
+            fleet.clock().advance(Duration.ofMinutes(5));
+        }
+        assertThat(fleet.rollouts().live()).isEmpty();
+    }
+
     private void commit(String author, String revision, String more) {
         fleet.clock().advance(Duration.ofMinutes(1));
         fleet.author(Optional.of(author + "@example.com"));
