@@ -118,7 +118,8 @@ final class AgentSeries {
 
     /**
      * Output per input leaves out the samples in which the queue filled or drained: those say when
-     * items were sent, and not how many the processors let through.
+     * items were sent, and not how many the processors let through. A sample without input extends
+     * the one before, whose items it may still export.
      */
     Series series(SeriesKey metric) {
         ComponentFigures[] own = sum(metric.keys());
@@ -136,7 +137,13 @@ final class AgentSeries {
             } else if (metric.per().isEmpty()) {
                 points.add(new Series.Point(from, to, amount, seconds));
             } else if (isSteady(index == 0 ? ComponentFigures.ZERO : own[index - 1], own[index])) {
-                points.add(new Series.Point(from, to, amount, input[index].accepted() * seconds));
+                Series.Point point =
+                        new Series.Point(from, to, amount, input[index].accepted() * seconds);
+                if (point.base() > 0) {
+                    points.add(point);
+                } else if (!points.isEmpty() && points.getLast().to() == from) {
+                    points.add(points.removeLast().plus(point));
+                }
             }
         }
         return new Series(points);
@@ -144,8 +151,8 @@ final class AgentSeries {
 
     private static boolean isSteady(ComponentFigures earlier, ComponentFigures later) {
         return Math.abs(later.queueSize() - earlier.queueSize()) <= REQUESTS_IN_FLIGHT
-                && !(earlier.queueSize() > 1 && earlier.sent() == 0)
-                && !(later.queueSize() > 1 && later.sent() == 0);
+                && !(earlier.queueSize() > 0 && earlier.sent() == 0)
+                && !(later.queueSize() > 0 && later.sent() == 0);
     }
 
     private static double value(

@@ -33,10 +33,13 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
     static final double ALIKE = 1.5;
 
     /** Standard deviations of a Poisson count: few items halve by chance. */
-    private static final double COUNT_DEVIATIONS = 3;
+    static final double COUNT_DEVIATIONS = 3;
 
     /** The same below the policy's limit: an allowed fall of few items crosses it by chance. */
     private static final double LIMIT_DEVIATIONS = 1.5;
+
+    /** The widest margin beyond a series' range, as a factor. */
+    private static final double MAX_MARGIN = 2;
 
     enum Certainty {
         /** It is beyond the limit, and the series has varied as much before. */
@@ -100,7 +103,7 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
                         measured.mean() / expected, certainty, recent.period(), measured.period()));
     }
 
-    private static boolean isAlike(double one, double other) {
+    static boolean isAlike(double one, double other) {
         return one < ALIKE * other && other < ALIKE * one;
     }
 
@@ -117,6 +120,11 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         return before.range(Math.min(Math.max(after.span(), minLength), before.span() / 2));
     }
 
+    /** Whether a fall is beyond the limit even from the lowest level that the series had. */
+    boolean fallsFromLowest(Series before, Series after) {
+        return isBeyondLimit(after.mean(), usual(before, after, 0).low(), true);
+    }
+
     /** What the expected level comes from: the latest reports, or all if those have no input. */
     Series recent(Series before) {
         Series recent = before.last(WINDOW * interval);
@@ -130,20 +138,21 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
     }
 
     /**
-     * The margin beyond the range is as wide as the range itself, as a factor: a series that has
-     * been at half of its mean must fall to a quarter.
+     * The margin beyond the range is as wide as the range itself, as a factor, up to {@link
+     * #MAX_MARGIN}: a series that has been at 70 % of its mean must fall to 49 %.
      */
     private boolean isOutsideRange(
             Series before, Series after, double expected, double scale, long minLength) {
         Series.Range range = usual(before, after, minLength);
         if (after.mean() > expected) {
             double high = Math.max(range.high() * scale, expected);
-            return before.covers(FALL * interval) && after.mean() > high * high / expected;
+            return before.covers(FALL * interval)
+                    && after.mean() > high * Math.min(high / expected, MAX_MARGIN);
         }
         double low = Math.min(range.low() * scale, expected);
         double items = expected * after.base() * Math.max(1, (double) minLength / after.span());
         double share = after.mean() / expected;
-        return after.mean() < low * low / expected
+        return after.mean() < low * Math.max(low / expected, 1 / MAX_MARGIN)
                 && items * (1 - share) > COUNT_DEVIATIONS * Math.sqrt(items)
                 && items * (minFactor - share) > LIMIT_DEVIATIONS * Math.sqrt(items * minFactor);
     }

@@ -38,6 +38,10 @@ final class ControlGroup {
      */
     record Peer(
             AgentSeries all, AgentSeries stable, boolean hasPassed, List<CollectorLogEntry> logs) {
+        boolean isChanged() {
+            return stable.samples().size() < all.samples().size();
+        }
+
         /** A changed agent, as the unchanged one that it was until then. */
         Peer beforeChange() {
             List<FlowSample> samples = all.samples();
@@ -166,7 +170,7 @@ final class ControlGroup {
     /** Whether the other agents have gained the items that one has lost, or the reverse. */
     ListenerSum.Movement movement(Observation seen, SeriesKey metric, Comparison.Deviation own) {
         return sums.computeIfAbsent(
-                        List.of(metric, key(own.before()), key(own.after())),
+                        List.of(metric, key(own.before()), key(own.after()), own.isFall()),
                         _ -> ListenerSum.of(fleet, metric, own))
                 .movement(seen, metric, own);
     }

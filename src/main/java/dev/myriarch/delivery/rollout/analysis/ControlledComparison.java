@@ -13,7 +13,11 @@ record ControlledComparison(RoundInput round, ControlGroup control) {
     /** Without a control group, traffic is compared only with a baseline of at most this age. */
     private static final Duration MAX_UNCONTROLLED = Duration.ofMinutes(15);
 
-    record Graded(Deviation deviation, Grade grade) {}
+    record Graded(Deviation deviation, Grade grade) {
+        Graded unclear() {
+            return new Graded(deviation, Grade.UNCLEAR);
+        }
+    }
 
     /** The control group can only explain a deviation; it never makes one. */
     Optional<Graded> of(Observation seen, SeriesKey metric, Comparison comparison) {

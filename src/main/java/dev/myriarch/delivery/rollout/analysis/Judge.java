@@ -123,7 +123,8 @@ record Judge(RoundInput round, ControlGroup control) {
             }
         }
         for (Symptom each : symptoms) {
-            if (each.isUnclearFall() && (each.isAbout(keys) || each.isAbout(part.receivers()))) {
+            if (each.isUndecidedVolume()
+                    && (each.isAbout(keys) || each.isAbout(part.receivers()))) {
                 return Optional.of(group(seen, FlowFinding.NO_TRAFFIC, each.text()));
             }
         }

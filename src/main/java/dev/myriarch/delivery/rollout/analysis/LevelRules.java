@@ -146,9 +146,24 @@ record LevelRules(RoundInput round, ControlGroup control) {
         return controlled(seen, metric, comparison)
                 .filter(each -> !isTakenOver(seen, endpoint, comparison, each.deviation()))
                 .map(each ->
+                        mayBeDrift(seen, endpoint, comparison, each.deviation())
+                                ? each.unclear()
+                                : each)
+                .map(each ->
                         endpoint.isShared()
                                 ? listener(seen, endpoint, each)
                                 : volume(seen, endpoint, each, false));
+    }
+
+    /** A receiver that keeps its settings mostly falls because its source sends less. */
+    private static boolean mayBeDrift(
+            Observation seen, Endpoint endpoint, Comparison comparison, Deviation own) {
+        SeriesKey metric = SeriesKey.items(endpoint.keys());
+        return endpoint.fate() == Fate.KEPT
+                && own.isFall()
+                && !comparison.fallsFromLowest(
+                        seen.before().series(metric),
+                        seen.after().series(metric).over(own.after()));
     }
 
     private boolean isTakenOver(
@@ -193,7 +208,7 @@ record LevelRules(RoundInput round, ControlGroup control) {
                         plain.minFactor(),
                         plain.maxFactor(),
                         plain.minRise());
-        if (hasInput && seen.after().series(metric).last(2 * comparison.interval()).isEmpty()) {
+        if (hasInput && seen.after().series(metric).isEmpty()) {
             return Optional.of(
                     new Symptom(
                             Subject.of(FindingCode.OUTPUT_FELL, endpoint.name()),
@@ -204,7 +219,10 @@ record LevelRules(RoundInput round, ControlGroup control) {
         }
         return controlled(seen, metric, comparison)
                 .filter(each -> !isFromNewSource(seen, endpoint, metric, each.deviation()))
-                .filter(each -> itemsFollow(seen, endpoint, each.deviation(), plain))
+                .map(each ->
+                        itemsFollow(seen, endpoint, each.deviation(), plain)
+                                ? each
+                                : each.unclear())
                 .map(each -> volume(seen, endpoint, each, hasInput));
     }
 
@@ -244,7 +262,13 @@ record LevelRules(RoundInput round, ControlGroup control) {
             verb = "stopped";
         } else if (deviation.isFall()) {
             code = isPerInput ? FindingCode.OUTPUT_FELL : FindingCode.VOLUME_FELL;
-            verb = "fell by " + Figures.percent(1 - chart.after() / chart.before());
+            double remaining = chart.after() / chart.before();
+            verb =
+                    isPerInput && !Comparison.isAlike(remaining, deviation.factor())
+                            ? "fell by "
+                                    + Figures.percent(1 - deviation.factor())
+                                    + " relative to its input"
+                            : "fell by " + Figures.percent(1 - remaining);
         } else {
             code = isPerInput ? FindingCode.OUTPUT_ROSE : FindingCode.VOLUME_ROSE;
             verb = "rose";

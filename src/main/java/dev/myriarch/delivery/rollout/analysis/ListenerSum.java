@@ -12,9 +12,14 @@ import java.util.List;
  *
  * @param agents how many are summed
  * @param change items a second, from the period before to the period after
- * @param noise the largest change that the sum has without a cause
+ * @param deviating the part of that change on changed agents that deviate in the same direction
+ * @param noise the largest change that the sum had without a cause
+ * @param scatter the change that the other agents could add up to by chance
  */
-record ListenerSum(int agents, double change, double noise) {
+record ListenerSum(int agents, double change, double deviating, double noise, double scatter) {
+    /** Standard deviations of the sum of the other agents' changes. */
+    private static final double DEVIATIONS = 2;
+
     /** Periods before the change from which the noise is estimated. */
     private static final int PERIODS = 6;
 
@@ -40,6 +45,8 @@ record ListenerSum(int agents, double change, double noise) {
         double[] earlier = new double[PERIODS];
         int agents = 0;
         double change = 0;
+        double deviating = 0;
+        double variance = 0;
         for (ControlGroup.Sample sample : fleet) {
             for (ControlGroup.Peer peer : sample.peers()) {
                 Series series = peer.all().series(metric);
@@ -49,7 +56,15 @@ record ListenerSum(int agents, double change, double noise) {
                     continue;
                 }
                 agents++;
-                change += sample.weight() * (after.mean() - before.mean());
+                double difference = sample.weight() * (after.mean() - before.mean());
+                change += difference;
+                if (peer.isChanged()
+                        && (difference < 0) == own.isFall()
+                        && !Comparison.isAlike(before.mean(), after.mean())) {
+                    deviating += difference;
+                } else {
+                    variance += difference * difference;
+                }
                 for (int index = 0; index < PERIODS; index++) {
                     Series part = series.over(periods.get(index));
                     earlier[index] += sample.weight() * (part.isEmpty() ? before : part).mean();
@@ -59,7 +74,11 @@ record ListenerSum(int agents, double change, double noise) {
         DoubleSummaryStatistics range = Arrays.stream(earlier).summaryStatistics();
         double counting = Math.sqrt(range.getAverage() * 1000 / (double) length);
         return new ListenerSum(
-                agents, change, MARGIN * (range.getMax() - range.getMin() + counting));
+                agents,
+                change,
+                Math.abs(deviating),
+                MARGIN * (range.getMax() - range.getMin() + counting),
+                DEVIATIONS * Math.sqrt(variance));
     }
 
     Movement movement(Observation seen, SeriesKey metric, Deviation own) {
@@ -68,7 +87,10 @@ record ListenerSum(int agents, double change, double noise) {
                         - seen.before().series(metric).over(own.before()).mean();
         double size = Math.abs(difference);
         double along = change * Math.signum(difference);
-        if (agents < 2 || along > Math.max(size / 2, noise)) {
+        double missing = Math.max(size, deviating);
+        // A sum that changes by more than the deviating agents do has another cause.
+        if (agents < 2
+                || (along > missing / 2 && Math.min(along, missing) > Math.max(noise, scatter))) {
             return Movement.NONE;
         }
         return Math.abs(along) <= size / 2 && along + noise < size

@@ -83,7 +83,9 @@ record LossRules(RoundInput round, ControlGroup control) {
                         key,
                         problem,
                         new Symptom.Chart(metric, 100 * earlier, 100 * problem.share(), 1));
-        double explained = Math.min(2 * earlier, earlier + MAX_EXPLAINED_INCREASE);
+        double explained =
+                explained(
+                        earlier, seen.after().series(SeriesKey.items(keys)).over(period).amount());
         if (problem.share() <= explained) {
             return fault.graded(Grade.BEFORE, "it did so before the change");
         }
@@ -130,6 +132,17 @@ record LossRules(RoundInput round, ControlGroup control) {
         return isCertain || shared == ControlGroup.Shared.UNCHANGED
                 ? ControlGroup.graded(fault, shared)
                 : fault.graded(Grade.SUSPECTED, "");
+    }
+
+    /**
+     * The share of so many items that an earlier loss explains; of few, more are lost by chance.
+     */
+    private static double explained(double earlier, double items) {
+        double chance =
+                items > 0
+                        ? Comparison.COUNT_DEVIATIONS * Math.sqrt(earlier * (1 - earlier) / items)
+                        : 0;
+        return earlier + Math.max(chance, Math.min(earlier, MAX_EXPLAINED_INCREASE));
     }
 
     private static SeriesKey anySignal(SeriesKey metric) {

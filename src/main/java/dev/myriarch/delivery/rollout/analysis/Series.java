@@ -23,6 +23,10 @@ record Series(List<Point> points) {
             return to - from;
         }
 
+        Point plus(Point next) {
+            return new Point(from, next.to, amount + next.amount, base + next.base);
+        }
+
         double value() {
             return base > 0 ? amount / base : 0;
         }

@@ -51,10 +51,13 @@ record Symptom(Subject subject, Grade grade, String text, Instant since, Optiona
         return grade == Grade.BEFORE || grade == Grade.ELSEWHERE;
     }
 
-    /** Items still arrive, but too few, and the reports cannot tell why. */
-    boolean isUnclearFall() {
-        return grade == Grade.UNCLEAR
-                && subject.code().isVolumeDrop()
+    /**
+     * Items still arrive, but too few and the reports cannot tell why, or their number has not been
+     * unusual for long enough.
+     */
+    boolean isUndecidedVolume() {
+        return (grade == Grade.SUSPECTED
+                        || (grade == Grade.UNCLEAR && subject.code().isVolumeDrop()))
                 && chart.filter(each -> each.after() > 0).isPresent();
     }
 

@@ -66,6 +66,12 @@ final class ComparisonTest {
     }
 
     @Test
+    void aBurstInTheBaselineDoesNotHideAFallFarBelowTheUsualLevel() {
+        assertThat(isCertain(rates(10, 10, 10, 10, 10, 10, 200, 200, 10, 10), rates(3, 3, 3)))
+                .isTrue();
+    }
+
+    @Test
     void aBurstOfFiveReportsIsNoCertainRise() {
         assertThat(isCertain(rates(10, 10, 10, 10), rates(10, 10, 10, 90, 90, 90, 90, 90)))
                 .isFalse();

@@ -48,6 +48,7 @@ final class JudgeTest {
             PLAIN.replace("[file_log],", "[file_log], processors: [filter],")
                     + "processors: {filter: {}}";
 
+    private String previous = PLAIN;
     private String next = FILTERED;
     private TargetStatus status = TargetStatus.VERIFYING;
     private List<ControlGroup.Peer> unchanged = List.of();
@@ -62,6 +63,90 @@ final class JudgeTest {
                 judge(6, report -> report < 0 ? flow(100, 98, 2) : flow(100, 9.8, 0.2));
 
         assertThat(certain(judgement)).containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void aFallOfTheOutputIsFoundAfterTheJobThatShowedItHasEnded() {
+        Judgement judgement =
+                judge(
+                        6,
+                        report ->
+                                Math.floorMod(report, 8) != 1
+                                        ? steady(0)
+                                        : flow(900, report < 0 ? 900 : 90, 0));
+
+        assertThat(certain(judgement)).containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void theIdleTimeBeforeAJobIsNoPartOfAFall() {
+        Judgement judgement =
+                judge(6, report -> report == -7 ? steady(900) : flow(report == 5 ? 900 : 0, 0, 0));
+
+        assertThat(certain(judgement)).isEmpty();
+    }
+
+    @Test
+    void anOutputThatStaysWhileTheInputRisesProvesNothing() {
+        Judgement judgement = judge(6, report -> report < 0 ? steady(100) : flow(400, 100, 0));
+
+        assertThat(certain(judgement)).isEmpty();
+        assertThat(judgement.shown()).isEmpty();
+    }
+
+    @Test
+    void aFallDuringAFleetWideRiseIsGivenRelativeToTheInput() {
+        unchanged = List.of(peer(6, report -> steady(report < 0 ? 100 : 500)));
+
+        Judgement judgement = judge(6, report -> report < 0 ? steady(100) : flow(500, 125, 0));
+
+        assertThat(judgement.summary().text())
+                .contains("logs fell by 75 % relative to its input, from 100 to 125 a second");
+    }
+
+    @Test
+    void aReceiverThatKeepsItsSettingsMustFallBelowHalfOfItsLowestLevel() {
+        IntFunction<FlowFigures> drift = report -> steady(report < -5 ? 80 : report < 0 ? 120 : 45);
+
+        assertThat(certain(judge(6, drift))).isEmpty();
+        assertThat(judge(6, drift).shown()).isEmpty();
+
+        next = PLAIN.replace("file_log: {}", "file_log: {exclude: [a.log]}");
+        assertThat(certain(judge(6, drift)))
+                .containsExactly("PAUSE volume_fell:receiver:file_log:logs");
+    }
+
+    @Test
+    void aChronicLossExplainsTwoLostItemsOfSixButNotAThirdOfMany() {
+        assertThat(
+                        certain(
+                                judge(
+                                        2,
+                                        report ->
+                                                report < 0
+                                                        ? flow(0.1, 0.09, 0.01)
+                                                        : flow(0.1, 0.067, 0.033))))
+                .isEmpty();
+        assertThat(certain(judge(2, report -> report < 0 ? flow(100, 90, 10) : flow(100, 67, 33))))
+                .containsExactly("FAIL exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void aFallOfTheFleetsSumCountsAgainstAListenerOnlyIfTheChangedAgentsExplainIt() {
+        previous = PLAIN.replace("file_log", "kafka");
+        next = FILTERED.replace("file_log", "kafka");
+        IntFunction<FlowFigures> fall = report -> listening(report < 0 ? 100 : 10);
+        AgentSeries all = new AgentSeries(oldProcess(6, fall));
+        AgentSeries withChange = new AgentSeries(all.samples().subList(BASELINE, BASELINE + 6));
+        changed = List.of(new ControlGroup.Peer(all, withChange, false, List.of()));
+
+        unchanged = List.of(peer(6, _ -> listening(5_000)));
+        assertThat(certain(judge(6, fall)))
+                .containsExactly("PAUSE volume_fell:receiver:kafka:logs");
+
+        unchanged = List.of(peer(6, report -> listening(report < 0 ? 5_000 : 4_500)));
+        assertThat(certain(judge(6, fall))).isEmpty();
+        assertThat(judge(6, fall).shown()).isEmpty();
     }
 
     @Test
@@ -280,11 +365,11 @@ final class JudgeTest {
     }
 
     private Judgement judge(int reports, IntFunction<FlowFigures> figures) {
-        Configs configs = new Configs(PLAIN, next);
+        Configs configs = new Configs(previous, next);
         DistinctChanges changes =
                 new DistinctChanges(
                         text -> Optional.of(text.getBytes(StandardCharsets.UTF_8)),
-                        next.equals(PLAIN));
+                        next.equals(previous));
         changes.sort(List.of(configs));
         Optional<Instant> at = Optional.of(CHANGE);
         AnalyzedTarget target =
@@ -377,6 +462,16 @@ final class JudgeTest {
                         new ComponentFigures(accepted, 0, 0, 0, 0, 0),
                         BACKEND,
                         sent(sent, failed)),
+                0);
+    }
+
+    private static FlowFigures listening(double rate) {
+        return figures(
+                Map.of(
+                        logs(FlowComponentKind.RECEIVER, "kafka"),
+                        new ComponentFigures(rate, 0, 0, 0, 0, 0),
+                        BACKEND,
+                        sent(rate, 0)),
                 0);
     }
 
