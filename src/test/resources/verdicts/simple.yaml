@@ -180,6 +180,14 @@ cannot-start:
       config:
         processors: {batch: {tiemout: 2s}}
 
+  # The processor reports itself as unhealthy, so the supervisor rejects the configuration.
+  memory-limit-refuses-all:
+    shows: "high memory usage"
+    change:
+      config:
+        processors: {memory_limiter: {check_interval: 1s, limit_mib: 2, spike_limit_mib: 1}}
+        service: {pipelines: {logs: {processors: [memory_limiter, batch]}}}
+
 lossy:
   wrong-api-key:
     shows: "otlp_http: 401 Unauthorized, 100 % of logs dropped"
@@ -199,15 +207,8 @@ lossy:
       config:
         exporters: {otlp_http: {endpoint: "http://${env:CLOSED_ADDRESS}"}}
 
-  memory-limit-refuses-all:
-    shows: "high memory usage"
-    change:
-      config:
-        processors: {memory_limiter: {check_interval: 1s, limit_mib: 2, spike_limit_mib: 1}}
-        service: {pipelines: {logs: {processors: [memory_limiter, batch]}}}
-
   filter-drops-all:
-    shows: "logs fell by 100 %"
+    shows: "logs stopped"
     change:
       config:
         processors: {filter: {logs: {log_record: ['log.severity_number < SEVERITY_NUMBER_FATAL']}}}
