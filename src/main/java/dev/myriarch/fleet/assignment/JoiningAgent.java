@@ -10,6 +10,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -155,8 +156,16 @@ record JoiningAgent(
                 .filter(isDeleted)
                 .sorted()
                 .map(history::of)
-                .filter(this::selected)
-                .findFirst();
+                .filter(each -> passesPinOn(each) || selected(each))
+                .min(Comparator.comparing(each -> !passesPinOn(each)));
+    }
+
+    /** This fleet is about to inherit the pin, whichever fleet the agent comes from. */
+    private boolean passesPinOn(FleetRevisions deleted) {
+        return deleted.pin()
+                .flatMap(history::lastDeclared)
+                .filter(then -> then.fleet().match().selector().equals(fleet.match().selector()))
+                .isPresent();
     }
 
     private boolean selected(FleetRevisions deleted) {

@@ -12,6 +12,7 @@ import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.testing.TestRepository;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -121,6 +122,32 @@ class RevertedChangePgTest {
         lab.revert("", false);
         lab.finish();
         assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @Test
+    void agentThatARenameMovesIntoThePinnedFleetDoesNotGetTheChange() {
+        lab.start(RevertLab.WAVES);
+        for (String mark : List.of("good", "bad")) {
+            lab.commit(
+                    "r-" + mark,
+                    lab.repository(mark, "")
+                            .blueprint("plain", TestRepository.MINIMAL_CONFIG)
+                            .object(
+                                    "Fleet",
+                                    "other",
+                                    "selector: {matchAttributes: {team: a}}\npriority: 1\nblueprint: plain"));
+        }
+        lab.finish();
+        lab.revert("", false);
+        lab.finish();
+        fleet.connect(3, Map.of("team", "a"));
+        var before = fleet.assignment(3).desired();
+
+        lab.rename("g");
+        fleet.activate("r4", lab.repository("bad", ""));
+
+        assertThat(fleet.assignment(3).fleet()).hasValue("g");
+        assertThat(fleet.assignment(3).desired()).isEqualTo(before);
     }
 
     @Test
