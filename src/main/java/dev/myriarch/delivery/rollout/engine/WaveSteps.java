@@ -24,7 +24,9 @@ public final class WaveSteps {
     static boolean isDue(RolloutDraft draft) {
         WaveDraft wave = draft.wave();
         boolean isOver = wave.isSettled() && draft.checksEndWave();
-        return !isBusyBefore(draft) && (isOver || (!wave.hasBegun() && !awaitsAgent(draft)));
+        // A wave without agents never begins, but may wait for the analysis of earlier ones.
+        boolean canBegin = !wave.hasBegun() && wave.status() != WaveStatus.SKIPPED;
+        return !isBusyBefore(draft) && (isOver || (canBegin && !awaitsAgent(draft)));
     }
 
     /**
