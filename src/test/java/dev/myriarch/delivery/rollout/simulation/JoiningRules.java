@@ -9,9 +9,11 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.fleet.assignment.AssignmentChange;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -68,12 +70,18 @@ final class JoiningRules {
 
     /**
      * Nothing of a rollout that was rolled back or is paused on a failure. Once a later rollout has
-     * completed, a commit that brings the same again is a new change.
+     * completed, or the fleet was reverted, a commit that brings the same again is a new change.
      */
     private static void checkNotFailed(World world, String fleet, AgentRow row, int backend) {
         Predicate<Git.Commit> hasIt =
                 commit -> commit.spec(FleetSpec.teamOf(fleet)).backends().contains(backend);
         boolean wasGood = hasIt.test(world.git().commits().getFirst());
+        Instant revertedAt = Instant.MIN;
+        for (FleetRevisions.Entry entry : world.revisions().of(fleet).entries()) {
+            // A fleet without agents needs no rollout for a change.
+            wasGood |= entry.rollout().isEmpty() && hasIt.test(world.git().find(entry.revision()));
+            revertedAt = entry.byRevert() ? entry.at() : revertedAt;
+        }
         boolean hasFailed = false;
         for (Rollout rollout : world.store().rollouts(fleet)) {
             RolloutStatus status = rollout.state().status();
@@ -93,6 +101,7 @@ final class JoiningRules {
                 hasFailed &= status != RolloutStatus.COMPLETED;
                 hasFailed |=
                         hasFailed(rollout)
+                                && rollout.request().createdAt().isAfter(revertedAt)
                                 && world
                                         .store()
                                         .find(rollout.id())

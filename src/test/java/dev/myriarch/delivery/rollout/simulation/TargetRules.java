@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.simulation;
 import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.delivery.rollout.KeptRollout;
+import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -80,7 +81,7 @@ final class TargetRules {
                                 checkStart(to);
                             }
                         }
-                        case SUCCEEDED -> checkSuccess(to);
+                        case SUCCEEDED -> checkSuccess(from, to);
                         case FAILED -> checkFailure(from, to);
                         case SKIPPED -> checkSkipped(to);
                         case PENDING, WAITING_WINDOW, CANCELLED, ROLLED_BACK -> {}
@@ -186,13 +187,15 @@ final class TargetRules {
         unless(running <= limit, "%d targets of the site %s run", running, site);
     }
 
-    private void checkSuccess(RolloutTarget target) {
+    private void checkSuccess(RolloutTarget from, RolloutTarget target) {
         Instant since = target.state().verifiedAt().orElseThrow();
         unless(
                 !since.plus(policy.timing().healthWait()).isAfter(at),
                 "a target succeeds after %s",
                 Duration.between(since, at));
-        if (isJustDeleted(target)) {
+        // A target that waited for a finding has had its health wait before.
+        if (isJustDeleted(target)
+                || from.observations().mark() == Observations.Mark.BAKED_SUSPECT) {
             return;
         }
         AgentView agent = world.store().agent(target.agent()).orElseThrow().view();
