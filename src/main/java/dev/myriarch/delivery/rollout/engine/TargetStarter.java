@@ -44,7 +44,8 @@ public final class TargetStarter {
                         draft,
                         ConcurrencySlots.of(view, running + unloaded.reserved(), draft::statusOf)
                                 .besides(unloaded.runningBySite()));
-        List<Waiting> waiting = starter.settle(view);
+        boolean awaitedAgent = WaveSteps.awaitsAgent(draft);
+        List<Waiting> waiting = starter.settle(view, awaitedAgent);
         if (ForwardPass.failedWave(draft).isPresent()) {
             // Some cannot start at all, and these are enough to stop the others.
             draft.wake(draft.context().now());
@@ -53,16 +54,17 @@ public final class TargetStarter {
         waiting.forEach(each -> starter.consider(each.view(), each.verdict()));
         starter.updates.forEach((wave, each) ->
                 draft.effect(new Effect.StartUpdates(view.rollout().id(), wave, each)));
-        if (WaveSteps.isDue(draft) || !hasTargets(draft, view)) {
+        // When the last target of an earlier wave has just ended, no grace period has a timer yet.
+        boolean beginsToAwait = !awaitedAgent && WaveSteps.awaitsAgent(draft);
+        if (WaveSteps.isDue(draft) || beginsToAwait || !hasTargets(draft, view)) {
             draft.wake(draft.context().now());
         }
     }
 
     /** Ends the targets that can no longer start, and returns the verdicts for the rest. */
-    private List<Waiting> settle(RolloutView view) {
+    private List<Waiting> settle(RolloutView view, boolean awaitsAgent) {
         List<Waiting> waiting = new ArrayList<>();
         Map<Update, String> left = new HashMap<>();
-        boolean awaitsAgent = WaveSteps.awaitsAgent(draft);
         for (TargetView each : view.targets()) {
             RolloutTarget target = each.target();
             WaveDraft wave = draft.waves().get(target.wave());

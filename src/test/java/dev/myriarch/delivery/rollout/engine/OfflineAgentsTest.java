@@ -172,6 +172,21 @@ class OfflineAgentsTest {
     }
 
     @Test
+    void theGracePeriodOfTheNextWaveKeepsItsTimerWhenARetriedAgentIsSkippedAgain() {
+        Policies policy =
+                Policies.plain(RolloutKind.CONFIG).waves(share("half", 50), share("all", 100));
+        RolloutLab lab = RolloutLab.config(policy.policy(), 2);
+        int first = lab.target(0).wave() == 0 ? 0 : 1;
+        lab.agent(first, agent -> agent.offline(DisconnectCause.AGENT, YESTERDAY));
+        lab.agent(1 - first, agent -> agent.offline(DisconnectCause.AGENT, START)).tick();
+
+        lab.request(OperatorAction.RETRY_FAILED);
+
+        assertThat(lab.status(first)).isEqualTo(TargetStatus.SKIPPED);
+        assertThat(lab.kept().rollout().state().wakeAt()).contains(START.plus(GRACE));
+    }
+
+    @Test
     void anAgentThatReturnsAfterAWaveWithoutSuccessWaitsForApproval() {
         Policies policy =
                 Policies.plain(RolloutKind.CONFIG).waves(share("half", 50), share("all", 100));
