@@ -22,9 +22,9 @@ import java.util.function.Predicate;
 
 /**
  * The leader's work on the revisions of fleets, before each plan. It records revisions that need no
- * rollout, passes pins on to renamed fleets, evaluates the agents of a fleet that was pinned or
- * unpinned, starts the revert, and ends a pin when a commit no longer has the reverted change.
- * Every step can be repeated, so a new leader continues from the stored state.
+ * rollout, passes pins on to renamed or split fleets, evaluates the agents of a fleet that was
+ * pinned or unpinned, starts the revert, and ends a pin when a commit no longer has the reverted
+ * change. Every step can be repeated, so a new leader continues from the stored state.
  */
 public final class RevisionReconciler {
     private final FleetContext context;
@@ -67,7 +67,9 @@ public final class RevisionReconciler {
                     read.of(pin.fleet()).reverted(pin.id(), pin.revision(), pin.request().at());
             next.put(pin.fleet(), own);
             for (String name : context.renderer().successors(pin, active)) {
-                renamed.computeIfAbsent(pin, _ -> new ArrayList<>()).add(name);
+                if (active.fleet(pin.fleet()).isEmpty()) {
+                    renamed.computeIfAbsent(pin, _ -> new ArrayList<>()).add(name);
+                }
                 if (!pins.containsKey(name)) {
                     next.put(
                             name,

@@ -58,11 +58,13 @@ public final class AssignmentDryRun {
         Map<String, Pin> then = new TreeMap<>(revisions.reloadPins());
         List<PinOutcome> pins = new ArrayList<>();
         for (Pin pin : then.values().stream().filter(Pin::holds).toList()) {
-            List<Pin> inherited =
-                    renderer.successors(pin, candidate).stream()
-                            .map(name -> pin.inheritedBy(name, pin.id()))
-                            .toList();
-            for (Pin each : inherited.isEmpty() ? List.of(pin) : inherited) {
+            List<Pin> next = new ArrayList<>();
+            renderer.successors(pin, candidate)
+                    .forEach(name -> next.add(pin.inheritedBy(name, pin.id())));
+            if (next.isEmpty() || candidate.fleet(pin.fleet()).isPresent()) {
+                next.addFirst(pin);
+            }
+            for (Pin each : next) {
                 FleetRenderer.Verdict verdict = renderer.judge(each, candidate, pin.fleet());
                 pins.add(new PinOutcome(each, verdict));
                 // The pin of a deleted fleet still holds while its agents move to other fleets.

@@ -54,32 +54,33 @@ public final class FleetRenderer {
     }
 
     /**
-     * The fleets that inherit the pin of a fleet that a commit no longer has: those that are new,
+     * The fleets that inherit a pin when a commit renames or splits its fleet: those that are new,
      * and have its selector or one of its agents.
      */
     public List<String> successors(Pin pin, Snapshot commit) {
-        if (commit.fleet(pin.fleet()).isPresent()
-                || pin.reverted().checked().equals(commit.revision())) {
+        if (pin.reverted().checked().equals(commit.revision())) {
             return List.of();
         }
         AssignmentHistory history = revisions.before(commit);
         Optional<Snapshot> before =
                 history.revision(pin.reverted().checked())
                         .or(() -> history.revision(pin.reverted().revision()));
-        Optional<FleetSource> deleted = history.lastDeclared(pin);
+        Optional<FleetSource> pinned = history.lastDeclared(pin);
+        boolean isDeleted = commit.fleet(pin.fleet()).isEmpty();
         return commit.fleets().stream()
                 .filter(fleet -> before.flatMap(each -> each.fleet(fleet.name())).isEmpty())
+                .filter(fleet -> isDeleted || history.of(fleet.name()).entries().isEmpty())
                 .filter(fleet ->
-                        deleted.filter(each -> replaces(fleet, each)).isPresent()
+                        pinned.filter(each -> replaces(fleet, each)).isPresent()
                                 || configuredBy(pin)
                                         .anyMatch(new FleetSource(commit, fleet)::selects))
                 .map(Fleet::name)
                 .toList();
     }
 
-    private boolean replaces(Fleet fleet, FleetSource deleted) {
-        return fleet.match().selector().equals(deleted.fleet().match().selector())
-                || members(fleet.name()).anyMatch(deleted::selects);
+    private boolean replaces(Fleet fleet, FleetSource pinned) {
+        return fleet.match().selector().equals(pinned.fleet().match().selector())
+                || members(fleet.name()).anyMatch(pinned::selects);
     }
 
     private Stream<Agent> configuredBy(Pin pin) {

@@ -139,13 +139,18 @@ record JoiningAgent(
                 .orElseGet(() -> waits(why + ", and the fleet has no good revision"));
     }
 
-    /** The deleted fleet whose pin the agent is under, or whose place a new fleet takes. */
+    /**
+     * The deleted or split fleet whose pin the agent is under, or whose place a new fleet takes.
+     */
     private Optional<FleetRevisions> predecessor(FleetRevisions own) {
-        Predicate<String> isDeleted = name -> history.evaluated().fleet(name).isEmpty();
+        Predicate<String> isReplaced =
+                name ->
+                        history.evaluated().fleet(name).isEmpty()
+                                || (own.entries().isEmpty() && history.pin(name).isPresent());
         Optional<FleetRevisions> pinned =
                 Stream.of(agent.assignment().fleet(), agent.assignment().desiredFleet())
                         .flatMap(Optional::stream)
-                        .filter(isDeleted)
+                        .filter(isReplaced)
                         .map(history::of)
                         .filter(each -> each.pin().isPresent())
                         .findFirst();
@@ -153,7 +158,7 @@ record JoiningAgent(
             return pinned;
         }
         return history.state().get().fleets().keySet().stream()
-                .filter(isDeleted)
+                .filter(isReplaced)
                 .sorted()
                 .map(history::of)
                 .filter(each -> passesPinOn(each) || selected(each))

@@ -35,8 +35,8 @@ public record RevisionChoice(Source source, Optional<String> revision, String wh
     }
 
     /**
-     * @param predecessor for a fleet without a good revision: the deleted fleet that had selected
-     *     the agent, as after a rename
+     * @param predecessor for a fleet without a good revision: the deleted or pinned fleet that had
+     *     selected the agent, as after a rename or split
      */
     public static RevisionChoice of(
             String active,

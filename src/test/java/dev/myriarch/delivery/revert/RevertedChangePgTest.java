@@ -124,6 +124,36 @@ class RevertedChangePgTest {
         assertThat(lab.offers()).containsOnly("good");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"f", "h"})
+    void bothPartsOfASplitFleetArePinnedAndUnpinnedSeparately(String rest) {
+        revertBad(RevertLab.WAVES);
+        String hosts =
+                "{matchExpressions: [{key: host.name, operator: %s, values: [host-2, host-3]}]}";
+        lab.rename(rest);
+        lab.select(hosts.formatted("NotIn"));
+        TestRepository split =
+                lab.repository("bad", "")
+                        .object("Fleet", "g", "blueprint: b\nselector: " + hosts.formatted("In"));
+        Preview plan = fleet.previewer().of(split.snapshot("next"), _ -> Optional.empty());
+
+        fleet.activate("r3", split);
+        lab.enroll(3);
+        assertThat(lab.offers()).containsOnly("good");
+        lab.apply();
+
+        assertThat(lab.offers()).containsOnly("good");
+        assertThat(plan.pins()).extracting(each -> each.pin().fleet()).containsOnly(rest, "g");
+        assertThat(fleet.fleetContext().revisions().pins()).containsOnlyKeys(rest, "g");
+
+        new FleetReverts(fleet.fleetContext()).unpin("g", "user:eve", "");
+        lab.run();
+        lab.finish();
+        lab.commit("r4", split);
+        assertThat(lab.offers()).containsExactly("good", "good", "bad", "bad");
+        assertThat(fleet.fleetContext().revisions().pins()).containsOnlyKeys(rest);
+    }
+
     @Test
     void agentThatARenameMovesIntoThePinnedFleetDoesNotGetTheChange() {
         lab.start(RevertLab.WAVES);
