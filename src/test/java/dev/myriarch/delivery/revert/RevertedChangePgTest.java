@@ -335,6 +335,44 @@ class RevertedChangePgTest {
         lab.finish();
     }
 
+    @Test
+    void personCanRepeatAnUnpinThatWasMadeWithAToken() {
+        unpinAfterAnotherCommit("token:1");
+
+        lab.revert("", false);
+        lab.finish();
+        new FleetReverts(fleet.fleetContext()).unpin("f", "user:eve", "");
+        lab.run();
+        lab.apply();
+
+        assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:ada"))
+                .hasMessageContaining("you wrote the commit");
+        lab.finish();
+        assertThat(lab.offers()).containsOnly("bad");
+    }
+
+    @Test
+    void abortDropsOnlyTheAuthorWithoutAnAddress() {
+        lab.start(TWO_PEOPLE);
+        fleet.author(Optional.of("user:ada@example.com"));
+        lab.commit("r2", "ada");
+        fleet.author(Optional.empty());
+        lab.commit("r3", "anonymous");
+        fleet.author(Optional.of("user:bob@example.com"));
+        lab.commit("r4", "bob");
+        lab.apply();
+        assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:eve"))
+                .hasMessageContaining("the author is unknown");
+
+        lab.act(OperatorAction.ABORT, "user:ada");
+        lab.commit("r5", "next");
+        lab.apply();
+
+        assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:ada"))
+                .hasMessageContaining("you wrote the commit");
+        lab.finish();
+    }
+
     private void unpinAfterAnotherCommit(String by) {
         fleet.author(Optional.of("user:ada@example.com"));
         revertBad(TWO_PEOPLE);

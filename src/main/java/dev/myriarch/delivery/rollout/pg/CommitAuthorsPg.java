@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds who wrote what a new rollout brings, in tables {@code gitops_commits} and rollouts. */
@@ -28,7 +29,7 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
             WITH asked (fleet, kind) AS (VALUES (?::text, ?::text)),
             last AS (
               SELECT id, created_at, coalesce(finished_at, 'infinity') AS ended_at, status,
-                annotations->>'authorEmail' AS emails
+                ARRAY[annotations->>'authorEmail', coalesce(annotations->>'knownAuthorEmail', annotations->>'authorEmail')] AS authors
               FROM rollouts WHERE fleet = (SELECT fleet FROM asked) AND kind = (SELECT kind FROM asked)
                 AND purpose = 'change'
               ORDER BY created_at DESC, id DESC LIMIT 1),
@@ -49,7 +50,7 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
               WHERE s.result = 'applied' AND s.changed_objects <> '[]') brought
             LEFT JOIN gitops_commits c USING (revision)
             UNION
-            SELECT coalesce(emails, ''), status IN ('aborted', 'failed', 'rolled_back') FROM last
+            SELECT coalesce(emails, ''), status IN ('aborted', 'failed', 'rolled_back') FROM last, unnest(authors) AS emails
             WHERE status <> 'completed' OR (SELECT policy ->> 'joining' = 'waves' FROM rollouts WHERE id = last.id)
               AND NOT EXISTS (SELECT FROM rollout_counts WHERE rollout_id = last.id AND status = 'succeeded' AND targets > 0)
             """;
@@ -119,21 +120,29 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
                         .map(Map.Entry::getKey)
                         .findFirst()
                         .orElse("");
-        return SeparateApproverRule.annotations(emails(authors), unpinnedBy);
+        String known = knownEmails(authors);
+        if (authors.stream().noneMatch(each -> each.emails().isEmpty() && !each.stopped())) {
+            return SeparateApproverRule.annotations(Optional.of(known), unpinnedBy);
+        }
+        // Nobody can approve this rollout, but its known authors count for the next one.
+        Map<String, Value> entries =
+                new TreeMap<>(
+                        SeparateApproverRule.annotations(Optional.empty(), unpinnedBy).entries());
+        if (!known.isEmpty()) {
+            entries.put("knownAuthorEmail", Value.of(known));
+        }
+        return new Value.Mapping(entries);
     }
 
-    /** Each in a line. Empty when a commit has no author, as that of a directory. */
-    private Optional<String> emails(List<Authors> authors) {
+    /** Each in a line. */
+    private String knownEmails(List<Authors> authors) {
         Set<String> emails = new TreeSet<>();
         for (Authors each : authors) {
-            if (each.emails().isEmpty() && !each.stopped()) {
-                return Optional.empty();
-            }
             each.emails()
                     .lines()
                     .filter(email -> !each.stopped() || aliases.identity(email).isPresent())
                     .forEach(emails::add);
         }
-        return Optional.of(String.join("\n", emails));
+        return String.join("\n", emails);
     }
 }
