@@ -293,6 +293,16 @@ class RevertedChangePgTest {
     }
 
     @Test
+    void onlyTheRolloutAfterAnUnpinWarnsOfTheRevertedChange() {
+        unpinAfterAnotherCommit("user:eve");
+        assertThat(fleet.rollout().request().reason()).contains("may include the reverted change");
+
+        lab.finish();
+        lab.commit("r4", "next");
+        assertThat(fleet.rollout().request().reason()).isEmpty();
+    }
+
+    @Test
     void unpinStillCountsAfterARename() {
         unpinAfterAnotherCommit("user:eve");
 

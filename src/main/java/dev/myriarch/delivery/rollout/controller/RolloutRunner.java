@@ -319,22 +319,18 @@ public final class RolloutRunner {
     }
 
     private FleetView.Goal goalOfGit(Snapshot current, Fleet fleet) {
+        Value.Mapping authors = annotations(fleet.name(), RolloutKind.CONFIG, current.revision());
         return new FleetView.Goal(
                 "",
                 current.revision(),
                 RolloutOrigin.GITOPS,
                 GITOPS,
-                "",
+                SeparateApproverRule.followsUnpin(authors)
+                        ? "an operator unpinned the fleet, so this rollout may include the reverted change"
+                        : "",
                 policy(current, fleet.updates().configPolicy(), RolloutKind.CONFIG),
                 RolloutPurpose.CHANGE.annotate(
-                        DataFlowNotes.annotate(
-                                EphemeralNote.annotate(
-                                        annotations(
-                                                fleet.name(),
-                                                RolloutKind.CONFIG,
-                                                current.revision()),
-                                        fleet),
-                                fleet),
+                        DataFlowNotes.annotate(EphemeralNote.annotate(authors, fleet), fleet),
                         previous(current, fleet, current.revision()),
                         false));
     }

@@ -42,6 +42,10 @@ public final class SeparateApproverRule {
         return Value.ofTexts(entries);
     }
 
+    public static boolean followsUnpin(Value.Mapping annotations) {
+        return annotations.entries().containsKey(UNPINNED_BY);
+    }
+
     public static boolean isPerson(String principal) {
         return principal.startsWith(USER);
     }
