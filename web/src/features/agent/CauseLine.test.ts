@@ -24,6 +24,12 @@ describe('the cause line', () => {
     expect(cause.text).toMatch(text);
   });
 
+  it('does not call an agent of a pinned fleet up to date with Git', () => {
+    const pinned = agent('edge-ber-001');
+    pinned.revisionChoice = { source: 'pinned', revision: 'r1', message: 'fleet edge is pinned' };
+    expect(causeOf(pinned).text).toMatch(/^Fleet edge is pinned/);
+  });
+
   it('puts a failed configuration before being offline, and that before bad health', () => {
     const failed = agent('gw-fra-003');
     failed.agent.connection = { status: 'offline', cause: 'network' };

@@ -121,7 +121,10 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
   if (configSync === 'in_sync') {
     return {
       tone: 'ok',
-      text: 'Up to date with Git',
+      text:
+        agent.revisionChoice?.source === 'pinned'
+          ? sentence(agent.revisionChoice.message)
+          : 'Up to date with Git',
       since: remoteConfig.updatedAt,
     };
   }
