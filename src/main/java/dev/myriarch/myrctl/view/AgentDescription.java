@@ -41,6 +41,9 @@ public final class AgentDescription {
                 hash(out, "in Git", "assigned"),
                 hash(out, "desired", "desired"),
                 hash(out, "failed", "failed"));
+        if (!out.text("revisionChoice.source").equals("active")) {
+            out.field("Revision", out.text("revisionChoice.message"));
+        }
         out.field("Updater", Terms.words(out.text("summary.updater")));
         out.entries("Labels", "agent.labels");
         out.entries("Attributes", "agent.identifyingAttributes", "agent.nonIdentifyingAttributes");

@@ -22,6 +22,10 @@ public final class FleetDescription {
                 out.phrase("by %s", "status.pin.pinnedByName"),
                 Durations.ago(out.text("status.pin.pinnedAt")),
                 out.text("status.pin.reason"));
+        out.field(
+                "Held back",
+                ShortId.ofHash(out.text("status.pin.heldRevision")),
+                out.phrase("still has the reverted %s", "status.pin.remaining"));
         out.field("To align Git", out.text("status.pin.gitCommand"));
         out.field("Selector", out.text("fleet.conditions"));
         out.field("Priority", out.text("fleet.priority"));

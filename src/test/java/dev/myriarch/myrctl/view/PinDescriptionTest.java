@@ -1,0 +1,35 @@
+package dev.myriarch.myrctl.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.json.Json;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PinDescriptionTest {
+    @Test
+    void aFleetNamesTheRevisionThatItsPinHoldsBack() {
+        String fleet =
+                """
+                {"status": {"pin": {"heldRevision": "8409c57", "remaining": ["a::b", "a::c"]}}}\
+                """;
+        assertThat(FleetDescription.of(Json.read(fleet)))
+                .containsPattern("Held back: +8409c57, still has the reverted a::b, ?a::c");
+        assertThat(FleetDescription.of(Json.read("{}"))).doesNotContain("Held back");
+    }
+
+    @Test
+    void anAgentSaysWhyItDoesNotGetTheActiveRevision() {
+        assertThat(agent("pinned")).containsPattern("Revision: +the reason");
+        assertThat(agent("active")).doesNotContain("Revision:");
+    }
+
+    private static String agent(String source) {
+        String detail =
+                """
+                {"revisionChoice": {"source": "%s", "message": "the reason"}}\
+                """
+                        .formatted(source);
+        return AgentDescription.of(Json.read(detail), List.of());
+    }
+}
