@@ -7,6 +7,9 @@ import table from '../../shared/ui/table.module.css';
 import styles from './FindingChart.module.css';
 import { controlMean, findingPlot, valueText } from './findingPlot';
 
+/** These have no series of their own, so the server sends the exported items. */
+const SHOWN_BY_EXPORTS: readonly string[] = ['new_warning', 'crash_loop', 'reports_stopped'];
+
 function lineNames({ code, hosts }: AnalysisFinding) {
   return code === 'senders_failing'
     ? { changed: hosts[0] ?? 'Sender', control: 'Other senders', peer: 'other sender' }
@@ -23,7 +26,8 @@ export function FindingChart({ finding }: { finding: AnalysisFinding }) {
   const plot = findingPlot(finding);
   const control = controlMean(finding);
   const scale = plot.controlMax ? ` (own scale, 0 to ${valueText(plot.controlMax, unit)})` : '';
-  const changedText = `${names.changed}: ${valueText(finding.after ?? last.changed, unit)}`;
+  const what = SHOWN_BY_EXPORTS.includes(finding.code) ? ', exported items' : '';
+  const changedText = `${names.changed}${what}: ${valueText(finding.after ?? last.changed, unit)}`;
   const controlText =
     control === undefined
       ? `No ${names.peer} to compare with`

@@ -12,6 +12,10 @@ import java.util.OptionalDouble;
 final class FindingDescription {
     private static final double MEBIBYTE = 1 << 20;
 
+    /** These have no series of their own, so the server sends the exported items. */
+    private static final List<String> SHOWN_BY_EXPORTS =
+            List.of("new_warning", "crash_loop", "reports_stopped");
+
     private FindingDescription() {}
 
     static String of(Value rollout, Value finding) {
@@ -28,7 +32,7 @@ final class FindingDescription {
                         : "in wave " + ResponseFields.text(waves.get(wave), "name"));
         if (!out.text("unit").isEmpty()) {
             out.field(
-                    "Measured",
+                    SHOWN_BY_EXPORTS.contains(out.text("code")) ? "Exported" : "Measured",
                     value(finding, ResponseFields.decimal(finding, "before")) + " before",
                     value(finding, ResponseFields.decimal(finding, "after")) + " with the change",
                     control(finding));

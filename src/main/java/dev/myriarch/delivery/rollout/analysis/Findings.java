@@ -72,15 +72,44 @@ final class Findings {
                 series);
     }
 
-    static Measurement measure(
-            Observation seen, Symptom.Chart chart, ControlGroup control, RoundInput round) {
+    /**
+     * A warning, a crash or a silence has no series of its own, so it shows the exported items,
+     * across restarts. Empty if the agent has never reported with the change.
+     */
+    static Optional<Measurement> measure(
+            Observation seen, Symptom symptom, ControlGroup control, RoundInput round) {
+        if (symptom.chart().isPresent() || seen.history().isEmpty()) {
+            return symptom.chart().map(chart -> measure(seen, seen.after(), chart, control, round));
+        }
+        AgentSeries after = new AgentSeries(seen.history());
+        SeriesKey exported =
+                SeriesKey.items(
+                        Stream.of(seen.before(), after)
+                                .flatMap(each -> ChangeScope.exporters(each).stream())
+                                .collect(Collectors.toSet()));
+        long window = round.millis(Comparison.WINDOW);
+        Symptom.Chart chart =
+                new Symptom.Chart(
+                        exported,
+                        seen.before().series(exported).last(window).mean(),
+                        after.series(exported).last(window).mean(),
+                        1);
+        return Optional.of(measure(seen, after, chart, control, round));
+    }
+
+    private static Measurement measure(
+            Observation seen,
+            AgentSeries after,
+            Symptom.Chart chart,
+            ControlGroup control,
+            RoundInput round) {
         List<Series.Point> own =
                 new ArrayList<>(
                         seen.before()
                                 .series(chart.metric())
                                 .last(round.millis(Comparison.WINDOW))
                                 .points());
-        own.addAll(seen.after().series(chart.metric()).points());
+        own.addAll(after.series(chart.metric()).points());
         return measurement(
                 seen,
                 chart,

@@ -226,12 +226,10 @@ final class Round {
                                     symptom,
                                     severity(symptom),
                                     cohort.wave(),
-                                    symptom.chart()
-                                            .map(chart ->
-                                                    withFigures
-                                                            ? Findings.measure(
-                                                                    seen, chart, control, input)
-                                                            : Findings.figures(seen, chart)));
+                                    withFigures
+                                            ? Findings.measure(seen, symptom, control, input)
+                                            : symptom.chart()
+                                                    .map(chart -> Findings.figures(seen, chart)));
             if (severity(symptom) == Severity.FAIL) {
                 failures.add(
                         finding.apply(

@@ -518,6 +518,19 @@ final class CanaryAnalysisPgTest {
 
             assertThat(open(fleet)).containsExactly("crash_loop");
             assertThat(status(fleet)).isEqualTo(PAUSED);
+            Measurement exported =
+                    fleet.rollout()
+                            .analysis()
+                            .orElseThrow()
+                            .findings()
+                            .getFirst()
+                            .measurement()
+                            .orElseThrow();
+            assertThat(exported.unit()).isEqualTo(Measurement.Unit.ITEMS_PER_SECOND);
+            assertThat(exported.before()).isPositive();
+            assertThat(exported.series())
+                    .anyMatch(each ->
+                            each.at().isAfter(exported.changedAt()) && each.control().isPresent());
         }
     }
 }

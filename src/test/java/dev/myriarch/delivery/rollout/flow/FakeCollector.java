@@ -26,7 +26,6 @@ final class FakeCollector {
         static final Rates IDLE = sending(0);
         static final Rates UNAUTHORIZED = failing(100);
         static final Rates UNREACHABLE = new Rates("otlp_http/gateway", 100, 0, 0, 0, 1);
-        static final Rates REFUSING = new Rates("otlp_http/gateway", 0, 100, 0, 0, 0);
 
         /** It sends no reports. */
         static final Rates SILENT = new Rates("", 0, 0, 0, 0, 0);
