@@ -57,7 +57,7 @@ public record CrashLog(String message, List<String> lines) {
         return isRecord(line) || EXIT_ERROR.matcher(line).lookingAt();
     }
 
-    private static boolean isRecord(String line) {
+    public static boolean isRecord(String line) {
         return line.startsWith("{\"level\"") || CONSOLE_RECORD.matcher(line).lookingAt();
     }
 

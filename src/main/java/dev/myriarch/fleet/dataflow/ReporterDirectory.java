@@ -9,6 +9,9 @@ public interface ReporterDirectory {
     /** The credential that an agent is bound to; empty for an unknown agent. */
     Optional<String> credentialOf(AgentId agent);
 
-    /** Up to two online collectors with this host name that are bound to this credential. */
-    List<AgentId> onlineCollectors(String hostName, String credential);
+    /**
+     * Up to two online collectors that are bound to this credential, and whose description has this
+     * host name and this {@code service.instance.id}; empty stands for a description without one.
+     */
+    List<AgentId> onlineCollectors(String hostName, String instanceId, String credential);
 }

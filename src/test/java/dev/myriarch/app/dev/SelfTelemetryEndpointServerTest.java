@@ -187,13 +187,45 @@ final class SelfTelemetryEndpointServerTest {
     }
 
     @Test
-    void unknownInstanceIdIsMatchedOnlyByAnUnambiguousHostName() {
-        String single = agent("single", credential);
-        agent("twin", credential);
-        agent("twin", credential);
+    void hostNameDoesNotIdentifyAnAgentWhoseSupervisorSendsItsId() {
+        String current = agent("current", credential);
+        describe(current, current);
+        assertThat(status(report(newId(), "current"))).isEqualTo(403);
+        assertThat(status(report("", "current"))).isEqualTo(403);
+    }
+
+    @Test
+    void collectorWithAnIdOfItsOwnIsMatchedByThatIdAndItsHostName() {
+        String old = agent("twin", credential);
+        String collectorId = newId();
+        describe(old, collectorId);
+        describe(agent("twin", credential), newId());
         assertThat(status(report(newId(), "twin"))).isEqualTo(403);
-        assertThat(status(report(newId(), "single"))).isEqualTo(200);
+        assertThat(status(report(collectorId, "other"))).isEqualTo(403);
+        assertThat(status(report(collectorId, "twin"))).isEqualTo(200);
+        awaitReported(old);
+    }
+
+    @Test
+    void agentWithoutAnInstanceIdIsMatchedOnlyByAnUnambiguousHostName() {
+        String single = agent("single", credential);
+        agent("double", credential);
+        agent("double", credential);
+        assertThat(status(report("", "double"))).isEqualTo(403);
+        assertThat(status(report("", "single"))).isEqualTo(200);
         awaitReported(single);
+    }
+
+    private static void describe(String agent, String instanceId) {
+        assertThat(
+                        DATABASE.database()
+                                .update(
+                                        """
+                                        UPDATE agents SET identifying = jsonb_build_object('service.instance.id', ?::text)
+                                        WHERE id = ?::uuid
+                                        """,
+                                        parameters -> parameters.text(instanceId).text(agent)))
+                .isOne();
     }
 
     @Test

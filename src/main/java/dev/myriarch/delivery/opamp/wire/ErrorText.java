@@ -45,7 +45,7 @@ final class ErrorText {
         // Each line first, so that JSON records are redacted as trees; then what spans lines.
         String redacted =
                 redactor.redactMessage(
-                        log.lines()
+                        CrashLogFilter.withoutPipelineData(log.lines().toList()).stream()
                                 .map(line ->
                                         line.startsWith("{") ? redactor.redactMessage(line) : line)
                                 .collect(Collectors.joining("\n")));

@@ -24,7 +24,7 @@ record IngestResult(String label, int status, String message) {
             new IngestResult(
                     "unknown_agent",
                     403,
-                    "service.instance.id and host.name match no agent that is bound to this credential; use the token with which the agent connects");
+                    "service.instance.id matches no agent that is bound to this credential; use the token with which the agent connects, and leave that attribute to the supervisor");
 
     boolean isDiscardedByServer() {
         return equals(OVERLOADED) || equals(UNAVAILABLE);

@@ -10,6 +10,7 @@ import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.LogsReport;
 import dev.myriarch.fleet.dataflow.RejectedItems;
 import dev.myriarch.lib.proto.Otlp;
+import dev.myriarch.lib.redaction.ParserErrors;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,10 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads a collector's warnings and errors: the message, the error text, and the reason and counts
- * of a partial success, but no other attribute. Collectors also send their info records, which can
- * hold users' data (the debug exporter prints it). These are skipped, except for failed exports,
- * which are logged at that level while they are being retried. Messages are not redacted yet.
+ * Reads a collector's warnings and errors: the message, the error text without the input that a
+ * parser or OTTL printed, the OTTL statement, and the reason and counts of a partial success, but
+ * no other attribute. Collectors also send their info records, which can hold users' data (the
+ * debug exporter prints it). These are skipped, except for failed exports, which are logged at that
+ * level while they are being retried. Secrets are not redacted yet.
  */
 final class LogsReader implements ResourceReader {
     /** Different messages in one request; further ones are skipped. */
@@ -46,8 +48,14 @@ final class LogsReader implements ResourceReader {
     private static final String ID = "otelcol.component.id";
     private static final Set<String> SCOPE_ATTRIBUTES = Set.of(KIND, ID);
 
-    /** Collector 0.149 uses the first, 0.164 the second. */
-    private static final List<String> ERROR_ATTRIBUTES = List.of("error", "exception.message");
+    /** Collector 0.164 uses the first, 0.149 the second, which can also be a record's attribute. */
+    private static final List<String> ERROR_ATTRIBUTES = List.of("exception.message", "error");
+
+    /** By message. With {@code error_mode: propagate} the statement is part of the error. */
+    private static final Map<String, String> STATEMENT_ATTRIBUTES =
+            Map.of(
+                    "failed to execute statement", "statement",
+                    "failed to eval condition", "condition");
 
     /** What the OTLP exporters log when a backend rejects items or sends a warning. */
     private static final String PARTIAL_SUCCESS = "Partial success response";
@@ -72,7 +80,11 @@ final class LogsReader implements ResourceReader {
     private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,17}");
 
     private static final Set<String> RECORD_ATTRIBUTES =
-            Stream.of(ERROR_ATTRIBUTES, Set.of(REASON), REJECTED.keySet())
+            Stream.of(
+                            ERROR_ATTRIBUTES,
+                            STATEMENT_ATTRIBUTES.values(),
+                            Set.of(REASON),
+                            REJECTED.keySet())
                     .flatMap(Collection::stream)
                     .collect(Collectors.toUnmodifiableSet());
 
@@ -158,16 +170,26 @@ final class LogsReader implements ResourceReader {
         if (severity < WARN && !isRetry) {
             return Optional.empty();
         }
-        String message =
-                error.isEmpty() || body.isEmpty()
-                        ? body + error
-                        : body + (body.endsWith(".") ? " " : ": ") + error;
+        String statement = attributes.getOrDefault(STATEMENT_ATTRIBUTES.getOrDefault(body, ""), "");
+        String message = message(body, statement, error);
         return Optional.of(
                 new Line(
                         severity >= ERROR,
                         ResourceReader.cut(message, MAX_MESSAGE_LENGTH),
                         record.getTimeUnixNano(),
                         isPartial ? rejectedCounts(attributes) : Map.of()));
+    }
+
+    private static String message(String body, String statement, String error) {
+        ParserErrors.Entry entry =
+                ParserErrors.withoutInput(
+                        new ParserErrors.Entry(
+                                ResourceReader.cut(body, MAX_MESSAGE_LENGTH),
+                                ResourceReader.cut(error, MAX_MESSAGE_LENGTH)));
+        String cause = statement.isEmpty() ? entry.error() : statement + ", " + entry.error();
+        return cause.isEmpty() || body.isEmpty()
+                ? entry.message() + cause
+                : entry.message() + (body.endsWith(".") ? " " : ": ") + cause;
     }
 
     /** Empty for a partial success that is only a warning. */

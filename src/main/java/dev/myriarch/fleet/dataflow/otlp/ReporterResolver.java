@@ -59,15 +59,10 @@ final class ReporterResolver {
 
     Resolution resolve(String credential, String instanceId, String hostName)
             throws InterruptedException {
-        Optional<AgentId> claimed = AgentId.parse(instanceId);
         // A digest, so that the size of the cache doesn't depend on the names that peers send.
         String key =
                 UUID.nameUUIDFromBytes(
-                                (credential
-                                                + "\0"
-                                                + claimed.map(AgentId::toString).orElse("")
-                                                + "\0"
-                                                + hostName)
+                                (credential + "\0" + instanceId + "\0" + hostName)
                                         .getBytes(StandardCharsets.UTF_8))
                         .toString();
         Instant now = clock.instant();
@@ -81,7 +76,7 @@ final class ReporterResolver {
             return new Resolution.Unavailable();
         }
         try {
-            Cached found = lookUp(credential, claimed, hostName, now);
+            Cached found = lookUp(credential, instanceId, hostName, now);
             var _ = locked(() -> Optional.ofNullable(cache.put(key, found)));
             return found.resolution;
         } catch (RuntimeException e) {
@@ -95,8 +90,8 @@ final class ReporterResolver {
         }
     }
 
-    private Cached lookUp(
-            String credential, Optional<AgentId> claimed, String hostName, Instant now) {
+    private Cached lookUp(String credential, String instanceId, String hostName, Instant now) {
+        Optional<AgentId> claimed = AgentId.parse(instanceId);
         Cached unbound = new Cached(new Resolution.Unbound(), now.plus(UNBOUND_TTL));
         Optional<String> boundTo = claimed.flatMap(directory::credentialOf);
         if (boundTo.isPresent()) {
@@ -104,9 +99,12 @@ final class ReporterResolver {
                     ? new Cached(new Resolution.Bound(claimed.orElseThrow()), now.plus(BY_ID_TTL))
                     : unbound;
         }
-        // Under supervisor 0.149.0, a newer collector reports an instance ID of its own.
+        // Under supervisor 0.149.0, a newer collector reports an instance ID of its own, which the
+        // agent's description has too. A host name alone would let any host report for another.
         List<AgentId> matches =
-                hostName.isEmpty() ? List.of() : directory.onlineCollectors(hostName, credential);
+                hostName.isEmpty()
+                        ? List.of()
+                        : directory.onlineCollectors(hostName, instanceId, credential);
         return matches.size() == 1
                 ? new Cached(new Resolution.Bound(matches.getFirst()), now.plus(BY_HOST_NAME_TTL))
                 : unbound;

@@ -14,7 +14,9 @@ public final class ReporterDirectoryPg implements ReporterDirectory {
     private static final String BY_HOST_NAME =
             """
             SELECT id AS agent_id FROM agents
-            WHERE host_name = ? AND credential = ? AND kind = 'collector' AND online LIMIT 2
+            WHERE host_name = ? AND credential = ? AND kind = 'collector' AND online
+              AND coalesce(identifying ->> 'service.instance.id', '') = ?
+            LIMIT 2
             """;
 
     private final Jdbc jdbc;
@@ -32,10 +34,14 @@ public final class ReporterDirectoryPg implements ReporterDirectory {
     }
 
     @Override
-    public List<AgentId> onlineCollectors(String hostName, String credential) {
+    public List<AgentId> onlineCollectors(String hostName, String instanceId, String credential) {
         return jdbc.list(
                 BY_HOST_NAME,
-                parameters -> parameters.text(StoredText.column(hostName)).text(credential),
+                parameters ->
+                        parameters
+                                .text(StoredText.column(hostName))
+                                .text(credential)
+                                .text(StoredText.column(instanceId)),
                 FlowStorePg::agent);
     }
 }

@@ -35,7 +35,7 @@ public final class ReportDecoder implements ReporterDirectory {
     }
 
     @Override
-    public List<AgentId> onlineCollectors(String hostName, String credential) {
+    public List<AgentId> onlineCollectors(String hostName, String instanceId, String credential) {
         return List.of();
     }
 }

@@ -1,0 +1,93 @@
+package dev.myriarch.delivery.opamp.wire;
+
+import dev.myriarch.fleet.agent.CrashLog;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import dev.myriarch.lib.redaction.ParserErrors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Removes pipeline data from the end of a crashed collector's log: what the debug exporter printed,
+ * and the input and attributes in errors about a record. Pure.
+ */
+final class CrashLogFilter {
+    private static final String COMPONENT = "otelcol.component.id";
+    private static final Pattern DEBUG_EXPORTER =
+            Pattern.compile("\"otelcol\\.component\\.id\": ?\"debug[/\"]");
+
+    /** The console encoding prints the debug exporter's data over many lines. */
+    private static final Pattern DEBUG_OUTPUT =
+            Pattern.compile("\tResource(?:Log|Metrics|Spans|Profiles) #\\d");
+
+    private static final Pattern FIELD =
+            Pattern.compile("\"([\\w.]++)\": ?(\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\")");
+
+    private CrashLogFilter() {}
+
+    static List<String> withoutPipelineData(List<String> lines) {
+        List<String> kept = new ArrayList<>();
+        boolean keepsContinuation = true;
+        for (String line : lines) {
+            if (CrashLog.isRecord(line)) {
+                boolean isOutput = DEBUG_OUTPUT.matcher(line).find();
+                keepsContinuation = !isOutput;
+                if (!isOutput && !DEBUG_EXPORTER.matcher(line).find()) {
+                    kept.add(withoutInput(line));
+                }
+            } else if (CrashLog.startsEntry(line)) {
+                keepsContinuation = true;
+                kept.add(line);
+            } else if (keepsContinuation && !(kept.isEmpty() && line.endsWith("\"}"))) {
+                // The excluded line is the end of a record whose start was cut off.
+                kept.add(line);
+            }
+        }
+        return kept;
+    }
+
+    private static String withoutInput(String record) {
+        boolean isJson = record.startsWith("{");
+        List<String> columns = List.of(record.split("\t", -1));
+        int message = columns.size() - (columns.getLast().startsWith("{") ? 2 : 1);
+        ParserErrors.Entry entry =
+                new ParserErrors.Entry(
+                        isJson ? field(record, "msg") : columns.get(message),
+                        field(record, "error"));
+        if (!ParserErrors.isAboutRecord(entry)) {
+            return record;
+        }
+        ParserErrors.Entry clean = ParserErrors.withoutInput(entry);
+        return Stream.of(
+                        pair("level", isJson ? field(record, "level") : columns.get(1)),
+                        pair("ts", isJson ? field(record, "ts") : columns.getFirst()),
+                        pair("msg", clean.message()),
+                        pair(COMPONENT, field(record, COMPONENT)),
+                        pair("error", clean.error()))
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    /** The first of that name: an operator adds the record's attributes after its own fields. */
+    private static String field(String record, String name) {
+        Matcher field = FIELD.matcher(record);
+        while (field.find()) {
+            if (field.group(1).equals(name)) {
+                try {
+                    return Json.read(field.group(2)) instanceof Value.Text(String text) ? text : "";
+                } catch (JsonException malformed) {
+                    return "";
+                }
+            }
+        }
+        return "";
+    }
+
+    private static String pair(String name, String value) {
+        return Json.write(Value.of(name)) + ":" + Json.write(Value.of(value));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.myriarch.lib.redaction;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Removes pipeline data from a collector's errors about a record. Parsers and OTTL functions print
+ * their input, with or without quotes, before any processor has masked it. The OTTL statement, a
+ * backend's status and the kind of error stay. Pure, and linear in the length of the text.
+ */
+public final class ParserErrors {
+    /** The messages of operators and of OTTL. Their error is always about a record. */
+    private static final Pattern RECORD_MESSAGE =
+            Pattern.compile(
+                    "(?i)failed to (?:process|write|label|create) (?:entr|batch|header)"
+                            + "|failed to (?:emit|decode) token|process (?:header entry|event)"
+                            + "|running express(?:ion|ing) returned|there was error flushing combined"
+                            + "|failed to (?:execute statement|eval condition|obfuscate)");
+
+    /** In any message or error, also in a backend's response. */
+    private static final Pattern PARSE_FAILURE =
+            Pattern.compile(
+                    "(?i)(?:failed to|unable to|cannot|could not|couldn't|error|failed) "
+                            + "(?:pars|unmarshal|decod|convert|split)(?:e|ing|ling)?\\b"
+                            + "|parsing (?:time )?\"|(?:parse|parsing|unmarshal)[ _](?:error|exception)"
+                            + "|error found in #\\d|failed to (?:execute statement|eval condition): ");
+
+    /** A component that cannot start has read no record; its error quotes the configuration. */
+    private static final String START_FAILURE = "Failed to start";
+
+    /** What an exporter writes before and after a backend's own text. */
+    private static final Pattern BEFORE_RESPONSE =
+            Pattern.compile("HTTP Status Code \\d{3}, Message=|code = \\w{1,30} desc = ");
+
+    private static final String AFTER_RESPONSE = ", Details=[]";
+
+    /** With {@code error_mode: propagate}; the statement and the error follow. */
+    private static final Pattern BEFORE_STATEMENT =
+            Pattern.compile("failed to (?:execute statement|eval condition): ");
+
+    private static final Pattern WRAPPERS = Pattern.compile("[A-Za-z :]*+");
+
+    private ParserErrors() {}
+
+    /** The message and the error of one entry of a collector's log. */
+    public record Entry(String message, String error) {}
+
+    /** Whether the entry is about a record. Its other attributes can then be the record's. */
+    public static boolean isAboutRecord(Entry entry) {
+        return !entry.message.startsWith(START_FAILURE)
+                && (isRecordMessage(entry.message) || PARSE_FAILURE.matcher(entry.error).find());
+    }
+
+    /** Any other entry is returned as it is. */
+    public static Entry withoutInput(Entry entry) {
+        if (!isAboutRecord(entry)) {
+            return entry;
+        }
+        return isRecordMessage(entry.message)
+                ? new Entry(ErrorWords.keep(entry.message), ErrorWords.keep(entry.error))
+                : new Entry(entry.message, keepResponseStatus(entry.error));
+    }
+
+    private static boolean isRecordMessage(String message) {
+        return RECORD_MESSAGE.matcher(message).lookingAt() || PARSE_FAILURE.matcher(message).find();
+    }
+
+    private static String keepResponseStatus(String error) {
+        Matcher failure = PARSE_FAILURE.matcher(error);
+        Matcher status =
+                BEFORE_RESPONSE.matcher(error).region(0, failure.find() ? failure.start() : 0);
+        int start = 0;
+        while (status.find()) {
+            start = status.end();
+        }
+        int end =
+                error.endsWith(AFTER_RESPONSE)
+                        ? error.length() - AFTER_RESPONSE.length()
+                        : error.length();
+        return error.substring(0, start)
+                + keepStatement(error.substring(start, end))
+                + error.substring(end);
+    }
+
+    /** Keeps the first of several failed statements. */
+    private static String keepStatement(String error) {
+        Matcher marker = BEFORE_STATEMENT.matcher(error);
+        if (!marker.find() || !WRAPPERS.matcher(error).region(0, marker.start()).matches()) {
+            return ErrorWords.keep(error);
+        }
+        int start = marker.end();
+        int end = endOfStatement(error, start);
+        String cause = error.substring(end, marker.find(end) ? marker.start() : error.length());
+        return end == start
+                ? ErrorWords.keep(error)
+                : ErrorWords.keep(error.substring(0, start))
+                        + " "
+                        + error.substring(start, end)
+                        + ErrorWords.keep(cause);
+    }
+
+    /** After the first ", " outside strings and brackets; {@code start} if there is none. */
+    private static int endOfStatement(String text, int start) {
+        int depth = 0;
+        boolean inString = false;
+        for (int i = start; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if (inString && character == '\\') {
+                i++;
+            } else if (character == '"') {
+                inString = !inString;
+            } else if (!inString && "([{".indexOf(character) >= 0) {
+                depth++;
+            } else if (!inString && ")]}".indexOf(character) >= 0) {
+                depth--;
+            } else if (!inString && depth == 0 && text.startsWith(", ", i)) {
+                return i + 2;
+            }
+        }
+        return start;
+    }
+}
