@@ -1,17 +1,31 @@
 # gateway: a StatefulSet that takes telemetry from others. node: a collector on every node.
+# cluster: one collector, for what the Kubernetes API reports.
 mode: gateway
+
+# Several workloads in one release, instead of one. Each overrides the values of this file, and its pods report its
+# name as the attribute collector.workload. The names gateway, node and cluster also set the mode.
+workloads: {}
+#  node: {presets: {logsCollection: {enabled: true}}}
+#  gateway: {replicaCount: 3}
 
 # Where collectors connect, such as wss://myriarch.example.com/v1/opamp. Required.
 endpoint: ""
 
-# Secret with an enrollment token. Required.
-token: {secret: "", key: token}
+# Secret with an enrollment token, or the token itself: --set-file token.value=FILE. Required.
+token: {secret: "", key: token, value: ""}
 
-# ConfigMap with the server's CA certificates; not needed for a public CA.
-ca: {configMap: "", key: ca.crt}
+# ConfigMap with the server's CA certificates, or --set-file ca.pem=FILE; not needed for a public CA.
+ca: {configMap: "", key: ca.crt, pem: ""}
 
-# Refuses to begin while that Secret or ConfigMap is missing.
-preflight: {enabled: true}
+# Secret with tls.crt and tls.key, for a server that requires client certificates.
+clientCertificate: {secret: ""}
+
+preflight:
+  # Refuses to begin while one of those Secrets or the ConfigMap is missing. False also skips the fleet check.
+  enabled: true
+  # Before the first installation, a pod asks the server whether a fleet selects the workload. If none does:
+  # warn prints the reason, and fail waits 90 seconds for one, then ends the installation. skip does not ask.
+  fleet: warn
 
 # What fleets are selected by, besides the names of pod, workload, namespace and node.
 attributes:
@@ -42,11 +56,40 @@ updater:
 
 # Of a gateway.
 replicaCount: 2
+
+# Where a gateway receives, and a node with nodeLocal.
 ports:
   - {name: otlp-grpc, port: 4317}
   - {name: otlp-http, port: 4318}
 
-# What collectors may read in the whole cluster.
+# Lets applications send to the collector of their own node: through a Service, or at the node's address.
+nodeLocal: {service: false, hostPort: false}
+
+# Runs the pods of mode node in the node's network, which the network scraper of host_metrics needs.
+hostNetwork: false
+
+readiness:
+  # A pod is ready while its collector runs a configuration with a receiver. False: while its supervisor runs.
+  enabled: true
+  # Names of ports that must also be open on the pod's address.
+  ports: []
+
+# Each grants the mounts and rules that one component needs. The configuration comes from the fleet.
+presets:
+  # /var/log/pods, for file_log. Mode node.
+  logsCollection: {enabled: false}
+  # The node's root directory at /hostfs, for host_metrics. Mode node.
+  hostMetrics: {enabled: false}
+  # For kubelet_stats. Mode node.
+  kubeletMetrics: {enabled: false}
+  # For k8s_attributes.
+  kubernetesAttributes: {enabled: false}
+  # For k8s_cluster. Mode cluster.
+  clusterMetrics: {enabled: false}
+  # For k8s_objects or k8s_events. Mode cluster.
+  kubernetesEvents: {enabled: false}
+
+# What collectors may read in the whole cluster, besides what the presets grant.
 clusterRole:
   # Pods, namespaces, nodes and replica sets, as k8s_attributes does.
   enabled: false
@@ -54,13 +97,17 @@ clusterRole:
   kubeletStats: false
   # Workloads, services, volumes, quotas and events, for the catalogue entry kubernetes-cluster.
   clusterMetrics: false
+  # Further rules, as in a ClusterRole.
+  rules: []
 
-# For what configurations read with ${env:NAME}, besides POD_IP and K8S_NODE_IP.
+# For what configurations read with ${env:NAME}, besides the chart's variables, such as POD_IP and K8S_NODE_IP.
 env: []
 envFrom: []
+# Variables that the chart keeps in a Secret: --set-file secretEnv.NAME=FILE.
+secretEnv: {}
 
-# The identity of a collector is kept here. A gateway has a volume for each pod, a node a folder below hostPath;
-# without one, each new pod on a node is a new collector.
+# Keeps a collector's identity, configuration, read positions and queues. A StatefulSet has a volume for each pod,
+# a node a folder below hostPath; without one, each new pod on a node is a new collector.
 storage:
   size: 1Gi
   className: ""
@@ -68,6 +115,10 @@ storage:
 
 # Folders of the node that configurations read, such as the logs of its pods.
 hostFolders: [/var/log/pods]
+
+# Further volumes of the pod, and their mounts in the collector's container.
+extraVolumes: []
+extraVolumeMounts: []
 
 resources:
   requests: {cpu: 100m, memory: 256Mi}
@@ -77,5 +128,7 @@ podLabels: {}
 nodeSelector: {}
 tolerations: []
 affinity: {}
+topologySpreadConstraints: []
+priorityClassName: ""
 # Empty: 10001, or root without rights where folders of the node are used, which belong to root. On OpenShift: null.
 runAsUser: ""

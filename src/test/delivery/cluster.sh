@@ -72,7 +72,7 @@ start_names() {
 
 add_volumes() {
   local number
-  for number in 1 2 3 4 5 6; do
+  for number in {1..10}; do
     mkdir -p volumes/$number
     cat <<END
 ---

@@ -152,7 +152,7 @@ install_collector_examples() {
   for values in "$examples"/myriarch-collector/*.yaml; do
     name=example-$(basename "$values" .yaml) namespace=telemetry more=()
     case $name in
-      *-node) namespace=nodes ;;
+      *-node | *-whole-cluster) namespace=nodes ;;
       *-openshift)
         names_no_user deploy/charts/myriarch-collector -f "$values"
         more=(--set-json "runAsUser=$assigned")

@@ -22,7 +22,7 @@ like_alpine() {
   libraries_of "$busybox" | xargs cp -L -t "$1/lib"
   LC_ALL=C sed 's|/lib64/ld-linux|/lib///ld-linux|' "$busybox" >"$1/bin/busybox"
   chmod 755 "$1/bin/busybox"
-  for tool in sh cp sleep; do ln -s /bin/busybox "$1/bin/$tool"; done
+  for tool in sh cp sleep awk cat date grep head sed tail; do ln -s /bin/busybox "$1/bin/$tool"; done
 }
 
 pause_image() {

@@ -10,6 +10,64 @@ securityContext:
 resources: {{- toYaml .Values.resources | nindent 2 }}
 {{- end }}
 
+{{- define "collector.unprivileged" -}}
+seccompProfile: {type: RuntimeDefault}
+runAsNonRoot: true
+{{- if not (kindIs "invalid" .Values.runAsUser) }}
+runAsUser: {{ .Values.runAsUser | default 10001 | int64 }}
+fsGroup: {{ .Values.runAsUser | default 10001 | int64 }}
+{{- end }}
+{{- end }}
+
+{{- define "collector.initContainers" -}}
+# The image of the collector has no program but the collector, so that of the supervisor lends it "cp".
+- name: copy-supervisor
+  image: {{ include "collector.supervisorImage" . }}
+  command: [/bin/sh, -c, "cp -fL /bin/cp /lib/*.so* /tools && cp -f /usr/local/bin/opampsupervisor /programs"]
+  {{- include "collector.container" . | nindent 2 }}
+  volumeMounts:
+    - {name: tools, mountPath: /tools}
+    - {name: programs, mountPath: /programs}
+- name: copy-collector
+  image: {{ include "collector.image" .Values.collector }}
+  command: [/lib/cp, -f, /{{ .Values.collector.binary }}, /etc/ssl/certs/ca-certificates.crt, /programs]
+  {{- include "collector.container" . | nindent 2 }}
+  volumeMounts:
+    - {name: tools, mountPath: /lib, readOnly: true}
+    - {name: programs, mountPath: /programs}
+{{- end }}
+
+{{/*
+Two successes in a row are further apart than a collector in a crash loop lives. Without readiness.ports, a workload
+that receives must not have all of its open ports on loopback.
+*/}}
+{{- define "collector.readinessProbe" -}}
+{{- $required := (.Values.readiness).ports | default list }}
+{{- $quantifier := empty $required | ternary "any" "all" }}
+{{- $ports := list }}
+{{- range .Values.ports }}
+{{- if or (has .name $required) (and (not $required) (include "collector.receives" $)) }}
+{{- $ports = append $ports (printf "%d/%s" (int .port) (.protocol | default "TCP")) }}
+{{- end }}
+{{- end }}
+{{- /* "helm upgrade --reuse-values" brings none of the defaults that are newer than the release. */}}
+{{- if not (dig "enabled" true (.Values.readiness | default dict)) -}}
+httpGet: {path: {{ .Values.updater.enabled | ternary "/readyz" "/health" }}, port: health}
+periodSeconds: 5
+{{- else }}
+{{- if .Values.updater.enabled -}}
+httpGet: {path: "/readyz?{{ $quantifier }}={{ join "," $ports }}", port: health}
+{{- else -}}
+exec:
+  command: {{ concat (list "/bin/sh" "/etc/collector/config/readiness.sh" "/proc" "/data/supervisor" $quantifier) $ports | toJson }}
+{{- end }}
+periodSeconds: 3
+timeoutSeconds: 5
+successThreshold: 2
+failureThreshold: 2
+{{- end }}
+{{- end }}
+
 {{- define "collector.pod" -}}
 {{- $isNode := eq .Values.mode "node" -}}
 metadata:
@@ -17,46 +75,31 @@ metadata:
     {{- include "collector.labels" . | nindent 4 }}
     {{- with .Values.podLabels }}{{ toYaml . | nindent 4 }}{{ end }}
   annotations:
-    checksum/config: {{ print (include "collector.supervisor" .) (include "collector.updater" .) | sha256sum }}
+    checksum/config: {{ print (include "collector.supervisor" .) (include "collector.updater" .) .Values.token.value .Values.ca.pem .Values.secretEnv | sha256sum }}
     {{- with .Values.podAnnotations }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
   serviceAccountName: {{ include "collector.name" . }}
-  automountServiceAccountToken: {{ not (empty (include "collector.hasRole" .)) }}
+  automountServiceAccountToken: {{ not (empty (include "collector.rules" .)) }}
   enableServiceLinks: false
   # The supervisor ends its collector, which sends what it still has.
   terminationGracePeriodSeconds: 60
   {{- with .Values.imagePullSecrets }}
   imagePullSecrets: {{- toYaml . | nindent 4 }}
   {{- end }}
+  {{- if .Values.hostNetwork }}
+  hostNetwork: true
+  dnsPolicy: ClusterFirstWithHostNet
+  {{- end }}
   securityContext:
+    {{- if and $isNode (or .Values.storage.hostPath (include "collector.hostMounts" .)) }}
     seccompProfile: {type: RuntimeDefault}
-    {{- if and $isNode (or .Values.storage.hostPath .Values.hostFolders) }}
     runAsUser: {{ .Values.runAsUser | default 0 | int64 }}
     {{- else }}
-    runAsNonRoot: true
-    {{- if not (kindIs "invalid" .Values.runAsUser) }}
-    runAsUser: {{ .Values.runAsUser | default 10001 | int64 }}
-    fsGroup: {{ .Values.runAsUser | default 10001 | int64 }}
+    {{- include "collector.unprivileged" . | nindent 4 }}
     {{- end }}
-    {{- end }}
-  # The image of the collector has no program but the collector, so that of the supervisor lends it "cp".
-  initContainers:
-    - name: copy-supervisor
-      image: {{ include "collector.supervisorImage" . }}
-      command: [/bin/sh, -c, "cp -fL /bin/cp /lib/*.so* /tools && cp -f /usr/local/bin/opampsupervisor /programs"]
-      {{- include "collector.container" . | nindent 6 }}
-      volumeMounts:
-        - {name: tools, mountPath: /tools}
-        - {name: programs, mountPath: /programs}
-    - name: copy-collector
-      image: {{ include "collector.image" .Values.collector }}
-      command: [/lib/cp, -f, /{{ .Values.collector.binary }}, /etc/ssl/certs/ca-certificates.crt, /programs]
-      {{- include "collector.container" . | nindent 6 }}
-      volumeMounts:
-        - {name: tools, mountPath: /lib, readOnly: true}
-        - {name: programs, mountPath: /programs}
+  initContainers: {{- include "collector.initContainers" . | nindent 4 }}
   containers:
-    - name: collector
+    - name: {{ empty .Workload | ternary "collector" "myriarch-collector" }}
       {{- if .Values.updater.enabled }}
       image: {{ include "collector.image" (merge (deepCopy .Values.updater) (dict "tag" .Chart.AppVersion)) }}
       args: [container, --config, /etc/collector/config/updater.yaml]
@@ -72,85 +115,26 @@ spec:
       lifecycle:
         preStop: {exec: {command: [/bin/sh, -c, "kill -INT 1; while kill -0 1; do sleep 0.2; done"]}}
       {{- end }}
-      env:
-        - {name: MYRIARCH_ENROLLMENT_TOKEN, valueFrom: {secretKeyRef: {name: {{ .Values.token.secret }}, key: {{ .Values.token.key }}}}}
-        - {name: K8S_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-        - {name: K8S_NAMESPACE_NAME, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
-        - {name: K8S_NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
-        - {name: K8S_NODE_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
-        - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-        - {name: SSL_CERT_FILE, value: /programs/ca-certificates.crt}
-        {{- with .Values.env }}{{ toYaml . | nindent 8 }}{{ end }}
-      {{- with .Values.envFrom }}
-      envFrom: {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- include "collector.environment" . | nindent 6 }}
       ports:
         - {name: health, containerPort: {{ .Values.updater.enabled | ternary 13135 13134 }}}
-        {{- if not $isNode }}
+        {{- if include "collector.receives" . }}
         {{- range .Values.ports }}
-        - {name: {{ .name }}, containerPort: {{ .port }}, protocol: {{ .protocol | default "TCP" }}}
+        - {name: {{ .name }}, containerPort: {{ .port }}, protocol: {{ .protocol | default "TCP" }}{{ if ($.Values.nodeLocal).hostPort }}, hostPort: {{ .port }}{{ end }}}
         {{- end }}
         {{- end }}
-      readinessProbe:
-        httpGet: {path: {{ .Values.updater.enabled | ternary "/readyz" "/health" }}, port: health}
-        periodSeconds: 5
+      readinessProbe: {{- include "collector.readinessProbe" . | nindent 8 }}
       livenessProbe:
         httpGet: {path: {{ .Values.updater.enabled | ternary "/healthz" "/health" }}, port: health}
         initialDelaySeconds: 60
         periodSeconds: 20
         failureThreshold: 6
       {{- include "collector.container" . | nindent 6 }}
-      volumeMounts:
-        - {name: programs, mountPath: /programs, readOnly: true}
-        {{- if .Values.updater.enabled }}
-        - {name: token, mountPath: /etc/collector/token, readOnly: true}
-        {{- end }}
-        - {name: config, mountPath: /etc/collector/config, readOnly: true}
-        {{- if .Values.ca.configMap }}
-        - {name: ca, mountPath: /etc/collector/ca, readOnly: true}
-        {{- end }}
-        - {name: data, mountPath: /data}
-        - {name: tmp, mountPath: /tmp}
-        {{- if $isNode }}
-        {{- range $index, $folder := .Values.hostFolders }}
-        - {name: host-{{ $index }}, mountPath: {{ $folder }}, readOnly: true}
-        {{- end }}
-        {{- end }}
-  volumes:
-    - {name: tools, emptyDir: {}}
-    - {name: programs, emptyDir: {}}
-    {{- if .Values.updater.enabled }}
-    - name: token
-      secret: {secretName: {{ .Values.token.secret }}, defaultMode: 0440, items: [{key: {{ .Values.token.key }}, path: token}]}
-    {{- end }}
-    - name: config
-      configMap: {name: {{ include "collector.name" . }}}
-    {{- with .Values.ca }}{{ if .configMap }}
-    - name: ca
-      configMap: {name: {{ .configMap }}, items: [{key: {{ .key }}, path: ca.crt}]}
-    {{- end }}{{ end }}
-    - name: tmp
-      emptyDir: {sizeLimit: 1Gi}
-    {{- if $isNode }}
-    - name: data
-      {{- with .Values.storage.hostPath }}
-      # Two releases with one folder would be one collector to the server.
-      hostPath: {path: {{ . }}/{{ $.Release.Namespace }}/{{ $.Release.Name }}, type: DirectoryOrCreate}
-      {{- else }}
-      emptyDir: {sizeLimit: {{ .Values.storage.size }}}
-      {{- end }}
-    {{- range $index, $folder := .Values.hostFolders }}
-    - name: host-{{ $index }}
-      hostPath: {path: {{ $folder }}}
-    {{- end }}
-    {{- end }}
-  {{- with .Values.nodeSelector }}
-  nodeSelector: {{- toYaml . | nindent 4 }}
+      volumeMounts: {{- include "collector.mounts" . | nindent 8 }}
+  volumes: {{- include "collector.volumes" . | nindent 4 }}
+  {{- range $key := list "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" }}
+  {{- with get $.Values $key }}
+  {{- dict $key . | toYaml | nindent 2 }}
   {{- end }}
-  {{- with .Values.tolerations }}
-  tolerations: {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with .Values.affinity }}
-  affinity: {{- toYaml . | nindent 4 }}
   {{- end }}
 {{- end }}

@@ -1,30 +1,19 @@
+{{- define "collector.workload" -}}
 {{- include "collector.check" . }}
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ include "collector.name" . }}
-  labels: {{- include "collector.labels" . | nindent 4 }}
-data:
-  supervisor.yaml: |
-    {{- include "collector.supervisor" . | nindent 4 }}
-  {{- if .Values.updater.enabled }}
-  updater.yaml: |
-    {{- include "collector.updater" . | nindent 4 }}
-  {{- else }}
-  supervisor-environment.sh: |
-    {{- .Files.Get "files/supervisor-environment.sh" | trim | nindent 4 }}
-  {{- end }}
+{{- $mode := .Values.mode }}
 ---
 apiVersion: apps/v1
-kind: {{ eq .Values.mode "node" | ternary "DaemonSet" "StatefulSet" }}
+kind: {{ eq $mode "node" | ternary "DaemonSet" "StatefulSet" }}
 metadata:
   name: {{ include "collector.name" . }}
   labels: {{- include "collector.labels" . | nindent 4 }}
 spec:
   selector:
     matchLabels: {{- include "collector.selector" . | nindent 6 }}
-  {{- if eq .Values.mode "gateway" }}
-  replicas: {{ .Values.replicaCount }}
+  # An update stops at the first pod whose collector starts, but does not keep running.
+  minReadySeconds: 10
+  {{- if ne $mode "node" }}
+  replicas: {{ eq $mode "cluster" | ternary 1 .Values.replicaCount }}
   serviceName: {{ include "collector.name" . }}
   podManagementPolicy: Parallel
   volumeClaimTemplates:
@@ -37,7 +26,7 @@ spec:
         resources: {requests: {storage: {{ .Values.storage.size }}}}
   {{- end }}
   template: {{- include "collector.pod" . | nindent 4 }}
-{{- if eq .Values.mode "gateway" }}
+{{- if or (eq $mode "gateway") (.Values.nodeLocal).service }}
 ---
 apiVersion: v1
 kind: Service
@@ -46,11 +35,15 @@ metadata:
   labels: {{- include "collector.labels" . | nindent 4 }}
 spec:
   selector: {{- include "collector.selector" . | nindent 4 }}
+  {{- if eq $mode "node" }}
+  internalTrafficPolicy: Local
+  {{- end }}
   ports:
     {{- range .Values.ports }}
     - {name: {{ .name }}, port: {{ .port }}, targetPort: {{ .name }}, protocol: {{ .protocol | default "TCP" }}}
     {{- end }}
-{{- if gt (int .Values.replicaCount) 1 }}
+{{- end }}
+{{- if and (eq $mode "gateway") (gt (int .Values.replicaCount) 1) }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -63,3 +56,5 @@ spec:
     matchLabels: {{- include "collector.selector" . | nindent 6 }}
 {{- end }}
 {{- end }}
+
+{{- include "collector.each" (list . "collector.workload") }}

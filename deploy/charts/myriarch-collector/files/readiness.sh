@@ -1,0 +1,45 @@
+# shellcheck shell=dash
+# The readiness probe: succeeds while the collector accepts data, and otherwise prints why it does not.
+# It looks only at the pod, so it does not depend on the server. CollectorReadiness is the same for the updater.
+# Usage: sh readiness.sh PROC SUPERVISOR_STATE all|any [PORT/PROTOCOL...]
+proc=$1 state=$2 quantifier=$3
+shift 3
+
+unready() {
+  echo "$1"
+  exit 1
+}
+
+# Until it has a configuration, the supervisor runs the collector with no receiver, or with "nop".
+awk '/^[^ ]/ { inside = ($0 == "receivers:"); next }
+  inside && !indent { indent = match($0, /[^ ]/) }
+  inside && match($0, /[^ ]/) == indent && $1 !~ /^nop[:\/]/ { found = 1 }
+  END { exit !found }' "$state/effective.yaml" 2>/dev/null ||
+  unready "the collector has no configuration: no fleet selects this pod, the server is unreachable, or the configuration is invalid; see the agent in myriarch, or this pod's log"
+
+# The brackets keep the grep of another probe from matching.
+grep -qs -- "$state/effective[.]yaml" "$proc"/[0-9]*/cmdline ||
+  unready "the collector is not running; see this pod's log"
+
+# Prints "pod" or "loopback" for each socket that listens on port $1.
+listeners() {
+  local table=tcp listening=0A
+  [ "${1#*/}" != UDP ] || table=udp listening=07
+  cat "$proc/net/$table" "$proc/net/${table}6" 2>/dev/null |
+    awk -v port="$(printf %04X "${1%/*}")" -v listening=$listening '
+      $4 == listening && split($2, address, ":") == 2 && address[2] "" == port {
+        loopback = address[1] ~ /^(0000000000000000FFFF0000)?......7F$/ || address[1] ~ /^00000000000000000000000001000000$/
+        print (loopback ? "loopback" : "pod")
+      }'
+}
+
+loopback=
+for port; do
+  case $quantifier:$(listeners "$port") in
+    any:*pod*) exit 0 ;;
+    all:*pod* | any:) ;;
+    all:) unready "no receiver listens on port $port; add one to the fleet's blueprint" ;;
+    *) loopback=${loopback:-$port} ;;
+  esac
+done
+[ -z "$loopback" ] || unready "port $loopback is open on loopback only; let the receiver listen on \${env:POD_IP}"
