@@ -36,6 +36,7 @@ final class RenderingValidator {
     private final Value config;
     private final ScratchDirectory scratch;
     private final StandIns standIns;
+    private final PathConfinement confinement;
     private final Set<SettingPath> leftOut = new HashSet<>();
     private final List<Verdict> verdicts = new ArrayList<>();
     private int runs;
@@ -51,6 +52,7 @@ final class RenderingValidator {
         this.scratch = scratch;
         this.standIns =
                 new StandIns(config, scratch.path(), scratch.write("stand-in", new byte[0]));
+        this.confinement = new PathConfinement(scratch.path());
     }
 
     /** Empty when the collector accepts all of it. */
@@ -141,7 +143,9 @@ final class RenderingValidator {
                                 .or(() -> Optional.of(TELEMETRY).filter(error.path()::startsWith))
                                 .filter(standIns::leavesOutBelow)
                                 .isPresent();
-        if (incomplete || NEEDS_HOST.matcher(error.message()).find()) {
+        if (incomplete
+                || NEEDS_HOST.matcher(error.message()).find()
+                || confinement.explains(error.message())) {
             return new Verdict(
                     false,
                     error.path(),
@@ -233,7 +237,8 @@ final class RenderingValidator {
         List<String> arguments = new ArrayList<>(List.of("validate"));
         arguments.addAll(
                 collector.configArguments(
-                        leftOut.isEmpty() ? reduced : withFillers(reduced), scratch));
+                        confinement.apply(leftOut.isEmpty() ? reduced : withFillers(reduced)),
+                        scratch));
         CollectorProgram.Exit exit = collector.run(arguments, scratch, standIns.environment());
         if (exit.code() != 0
                 && (exit.output().isBlank() || exit.output().contains("feature-gates\" flag"))) {
@@ -244,7 +249,9 @@ final class RenderingValidator {
                                     exit.code(),
                                     exit.output().lines().findFirst().orElse("no output")));
         }
-        return exit.code() == 0 ? List.of() : CollectorErrorParser.parse(exit.output(), config);
+        return exit.code() == 0
+                ? List.of()
+                : CollectorErrorParser.parse(confinement.restore(exit.output()), config);
     }
 
     /** A component that is left out also leaves the lists of {@code service}. */
