@@ -218,7 +218,8 @@ final class RealCollectorScenarioTest {
     @Test
     void quickstartTestsFailWhenTheirProcessorIsBroken() {
         QuickstartCopy copy = QuickstartCopy.in(folder.resolve("q"));
-        assertThat(run("test", "q").transcript()).contains("exit code 0", "3 of 3 as expected");
+        assertThat(run("test", "q", "--strict").transcript())
+                .contains("exit code 0", "3 of 3 as expected");
 
         copy.replace("blueprints/k8s-gateway.yaml", "(?i)password=", "(?i)passwort=");
         copy.replace(

@@ -5,7 +5,6 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.CanonicalYaml;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,8 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What one exporter must and must not get. A pattern is a text that occurs anywhere in a record, or
- * a map of fields that a record has; null stands for a field that it does not have.
+ * What one exporter must and must not get, as {@link RecordPatterns}.
  *
  * @param count of log records, spans and data points together
  * @param golden whether its records are compared with the test's golden file
@@ -36,8 +34,9 @@ public record Expectation(
         notContains = List.copyOf(notContains);
     }
 
-    /** A paragraph for each assertion that {@code records} do not meet. */
-    List<String> failures(List<Value> records) {
+    /** A paragraph for each assertion that {@code output} does not meet. */
+    List<String> failures(CapturedData output) {
+        List<Value> records = output.records();
         List<String> failures = new ArrayList<>();
         if (count.filter(wanted -> wanted != records.size()).isPresent()) {
             failures.add(
@@ -49,7 +48,7 @@ public record Expectation(
                                     listed(records)));
         }
         for (Value pattern : contains) {
-            if (records.stream().noneMatch(each -> isFound(pattern, each))) {
+            if (output.find(pattern).isEmpty()) {
                 failures.add(
                         "%s got no record with %s\n%s"
                                 .formatted(
@@ -57,7 +56,7 @@ public record Expectation(
             }
         }
         for (Value pattern : notContains) {
-            List<Value> found = records.stream().filter(each -> isFound(pattern, each)).toList();
+            List<Value> found = output.find(pattern);
             if (!found.isEmpty()) {
                 failures.add(
                         "%s must not get %s, but got\n%s"
@@ -65,49 +64,6 @@ public record Expectation(
             }
         }
         return failures;
-    }
-
-    private static boolean isFound(Value pattern, Value record) {
-        return pattern instanceof Value.Text(String text)
-                ? hasText(record, text)
-                : matches(pattern, record);
-    }
-
-    private static boolean hasText(Value value, String text) {
-        return switch (value) {
-            case Value.Text(String whole) -> whole.contains(text);
-            case Value.Mapping(Map<String, Value> entries) ->
-                    entries.entrySet().stream()
-                            .anyMatch(entry ->
-                                    entry.getKey().contains(text)
-                                            || hasText(entry.getValue(), text));
-            case Value.Sequence(List<Value> elements) ->
-                    elements.stream().anyMatch(each -> hasText(each, text));
-            case Value.Int(BigInteger number) -> number.toString().contains(text);
-            case Value.Decimal(double number) -> Double.toString(number).contains(text);
-            case Value.Bool(boolean truth) -> Boolean.toString(truth).equals(text);
-            case Value.Null _ -> false;
-        };
-    }
-
-    private static boolean matches(Value pattern, Value actual) {
-        return switch (pattern) {
-            case Value.Mapping(Map<String, Value> entries) ->
-                    entries.entrySet().stream()
-                            .allMatch(
-                                    entry -> matches(entry.getValue(), actual.at(entry.getKey())));
-            case Value.Sequence(List<Value> elements) ->
-                    elements.stream()
-                            .allMatch(element ->
-                                    actual.elementsOrEmpty().stream()
-                                            .anyMatch(each -> matches(element, each)));
-            // JSON writes the double 2.0 as 2.
-            case Value.Decimal(double number) when actual instanceof Value.Int(BigInteger whole) ->
-                    number == whole.doubleValue();
-            case Value.Int(BigInteger whole) when actual instanceof Value.Decimal(double number) ->
-                    number == whole.doubleValue();
-            default -> pattern.equals(actual);
-        };
     }
 
     private static String missing(Value pattern, List<Value> records) {
@@ -141,9 +97,9 @@ public record Expectation(
 
     /** The record as it would be if it matched. */
     private static Value overlay(Value actual, Value pattern) {
-        if (matches(pattern, actual)
+        if (RecordPatterns.matches(pattern, actual)
                 || !(pattern instanceof Value.Mapping(Map<String, Value> entries))) {
-            return matches(pattern, actual) ? actual : pattern;
+            return RecordPatterns.matches(pattern, actual) ? actual : pattern;
         }
         Map<String, Value> fields = new TreeMap<>(actual.entriesOrEmpty());
         entries.forEach((key, value) -> fields.put(key, overlay(actual.at(key), value)));

@@ -30,12 +30,14 @@ final class FileLogReceiver {
 
     /**
      * @param directory below the scratch directory, for this input alone
+     * @param isRead otherwise the file stays empty
      */
     static Value settings(
             Value rendered,
             PipelineCase.Input.Lines input,
             ScratchDirectory scratch,
-            String directory) {
+            String directory,
+            boolean isRead) {
         String path =
                 input.path()
                         .orElseGet(() ->
@@ -46,7 +48,8 @@ final class FileLogReceiver {
         String name = path.replaceFirst(".*[/\\\\]", "");
         Path file =
                 scratch.write(
-                        directory + "/input.log", input.text().getBytes(StandardCharsets.UTF_8));
+                        directory + "/input.log",
+                        (isRead ? input.text() : "").getBytes(StandardCharsets.UTF_8));
         Map<String, Value> settings = new LinkedHashMap<>(rendered.entriesOrEmpty());
         HOST_SETTINGS.forEach(settings::remove);
         if (!rendered.at("encoding").equals(Value.of("nop"))) {

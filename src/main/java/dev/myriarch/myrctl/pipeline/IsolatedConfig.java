@@ -7,7 +7,10 @@ import dev.myriarch.myrctl.collector.HostReference;
 import dev.myriarch.myrctl.collector.ScratchDirectory;
 import dev.myriarch.myrctl.collector.SettingPath;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,15 +41,28 @@ final class IsolatedConfig {
     /** The replacements of a pipeline's receivers, by pipeline. */
     private final Map<String, List<String>> feeds = new HashMap<>();
 
+    /** The same replacements, by signal. */
+    private final Map<OtlpSignal, List<String>> inputs = new EnumMap<>(OtlpSignal.class);
+
     IsolatedConfig(Value rendered, PipelineCase test, IsolationRules rules) {
         this.rendered = rendered;
         this.test = test;
         this.rules = rules;
+        this.environment.put("TZ", timeZone(test.setup().timeZone()));
         this.pipelines = rendered.at("service").at("pipelines").entriesOrEmpty();
         if (Json.write(rendered.at("service").at("pipelines")).contains("${")) {
             throw new PipelineException(
                     "service::pipelines has a reference to the host; a test needs the pipelines written out in the blueprint");
         }
+    }
+
+    /** Go uses UTC, without an error, for a zone that the machine lacks. */
+    private static String timeZone(String name) {
+        if (!name.equals("UTC") && !Files.exists(Path.of("/usr/share/zoneinfo", name))) {
+            throw new PipelineException(
+                    "this machine lacks the time zone %s; install tzdata".formatted(name));
+        }
+        return name;
     }
 
     /** The exporters of all pipelines, sorted. An exporter's index is its path at the sink. */
@@ -71,7 +87,7 @@ final class IsolatedConfig {
     /**
      * @param name unique among the inputs; the directory of the file
      */
-    void addLines(Input.Lines input, ScratchDirectory scratch, String name) {
+    FileSelection addLines(Input.Lines input, ScratchDirectory scratch, String name) {
         String id = input.receiver().replaceFirst("/.*", "") + "/" + name;
         feed(input, OtlpSignal.LOGS, id);
         if (!IsolationRules.type(input.receiver()).equals("filelog")) {
@@ -86,12 +102,18 @@ final class IsolatedConfig {
                             .formatted(input.receiver()));
         }
         rules.checkOperators(input.receiver(), settings);
+        FileSelection selection =
+                input.path()
+                        .map(path -> FileSelection.of(settings, path, test.setup().references()))
+                        .orElseGet(FileSelection.Read::new);
+        boolean isRead = !(selection instanceof FileSelection.NotRead);
         section("receivers")
                 .put(
                         id,
                         resolved(
                                 "receivers::" + input.receiver(),
-                                FileLogReceiver.settings(settings, input, scratch, name)));
+                                FileLogReceiver.settings(settings, input, scratch, name, isRead)));
+        return selection;
     }
 
     private void feed(Input input, OtlpSignal signal, String id) {
@@ -117,15 +139,17 @@ final class IsolatedConfig {
                                     known.isEmpty() ? "none" : known));
         }
         fed.forEach(name -> feeds.computeIfAbsent(name, _ -> new ArrayList<>()).add(id));
+        inputs.computeIfAbsent(signal, _ -> new ArrayList<>()).add(id);
     }
 
     /**
      * Call it after the inputs are added.
      *
      * @param exporterType the collector's name of the OTLP/HTTP exporter
+     * @param inputSinkUrl gets a copy of what the receivers emit
      * @param idlePort for pipelines that a connector needs and no input feeds
      */
-    Value build(String exporterType, String sinkUrl, int idlePort) {
+    Value build(String exporterType, String sinkUrl, Optional<String> inputSinkUrl, int idlePort) {
         List<String> exporters = exporters();
         Map<String, Value> built = new TreeMap<>();
         for (String name : connectedPipelines()) {
@@ -149,17 +173,14 @@ final class IsolatedConfig {
                                             ? copy("connectors", id)
                                             : sink(exporterType, sinkUrl, exporters.indexOf(id)))
                             .toList();
-            built.put(
-                    name,
-                    new Value.Mapping(
-                            Map.of(
-                                    "receivers",
-                                    Value.ofTexts(receivers),
-                                    "processors",
-                                    Value.ofTexts(processors),
-                                    "exporters",
-                                    Value.ofTexts(ends))));
+            built.put(name, pipeline(receivers, processors, ends));
         }
+        inputSinkUrl.ifPresent(url -> {
+            List<String> copy = List.of(sink(exporterType, url, exporters.size()));
+            inputs.forEach((signal, receivers) ->
+                    built.put(
+                            signal.text() + "/myrctl-input", pipeline(receivers, List.of(), copy)));
+        });
         Map<String, Value> root = new TreeMap<>();
         sections.forEach((name, components) -> root.put(name, new Value.Mapping(components)));
         root.put(
@@ -169,7 +190,16 @@ final class IsolatedConfig {
         return new Value.Mapping(root);
     }
 
-    /** The values of the references in the result of {@link #build}. */
+    private static Value pipeline(
+            List<String> receivers, List<String> processors, List<String> exporters) {
+        return new Value.Mapping(
+                Map.of(
+                        "receivers", Value.ofTexts(receivers),
+                        "processors", Value.ofTexts(processors),
+                        "exporters", Value.ofTexts(exporters)));
+    }
+
+    /** The time zone, and the values of the references in the result of {@link #build}. */
     Map<String, String> environment() {
         return Map.copyOf(environment);
     }

@@ -53,6 +53,11 @@ final class OtlpSink implements AutoCloseable {
         failure.ifPresent(reason -> {
             throw new PipelineException("the exporters' output was not recorded: " + reason);
         });
+        return receivedPart();
+    }
+
+    /** The requests that were recorded, even if others were lost. */
+    List<Export> receivedPart() {
         return List.copyOf(received);
     }
 

@@ -11,13 +11,19 @@ import java.util.Set;
  * A file of {@code samples/tests}.
  *
  * @param ignored fields of records that differ from run to run, such as {@code attributes.id}
+ * @param warnings mistakes that do not keep the test from running, with file and line
  */
 public record PipelineCase(
-        Setup setup, List<Input> inputs, List<Expectation> expectations, List<String> ignored) {
+        Setup setup,
+        List<Input> inputs,
+        List<Expectation> expectations,
+        List<String> ignored,
+        List<String> warnings) {
     public PipelineCase {
         inputs = List.copyOf(inputs);
         expectations = List.copyOf(expectations);
         ignored = List.copyOf(ignored);
+        warnings = List.copyOf(warnings);
     }
 
     /**
@@ -26,13 +32,15 @@ public record PipelineCase(
      * @param parameters override the blueprint's
      * @param references values by URI, such as {@code env:SITE}
      * @param delay between the last input and the collector's shutdown
+     * @param timeZone in which the collector reads a timestamp without a zone
      */
     public record Setup(
             String sample,
             Map<String, Value> parameters,
             Map<String, String> references,
             Set<String> skippedProcessors,
-            Duration delay) {
+            Duration delay,
+            String timeZone) {
         public Setup {
             parameters = Map.copyOf(parameters);
             references = Map.copyOf(references);
@@ -50,7 +58,8 @@ public record PipelineCase(
         /**
          * The content of a log file.
          *
-         * @param path what the operators see as the file's path
+         * @param path on the host; decides whether the receiver reads the file, and operators see
+         *     it
          */
         record Lines(String receiver, String text, Optional<String> path) implements Input {}
     }

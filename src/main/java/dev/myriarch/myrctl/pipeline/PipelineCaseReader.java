@@ -3,7 +3,6 @@ package dev.myriarch.myrctl.pipeline;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Nearest;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;
 import dev.myriarch.lib.yaml.Position;
 import dev.myriarch.lib.yaml.YamlException;
@@ -15,6 +14,8 @@ import dev.myriarch.lib.yaml.YamlNode.SequenceNode;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,11 @@ import java.util.stream.Stream;
  * Reads a test file. It rejects whatever would let a test pass without checking anything: unknown
  * keys, input without records, and an exporter without an assertion.
  *
+ * @param name how messages name the test's file
  * @param files gives the text of a data file
  */
-record PipelineCaseReader(UnaryOperator<String> files) {
+record PipelineCaseReader(String name, UnaryOperator<String> files) {
+    private static final int MAX_WARNINGS = 10;
     private static final List<String> KEYS =
             List.of(
                     "sample",
@@ -38,6 +41,7 @@ record PipelineCaseReader(UnaryOperator<String> files) {
                     "references",
                     "skipProcessors",
                     "wait",
+                    "timeZone",
                     "input",
                     "expect",
                     "ignore");
@@ -68,8 +72,20 @@ record PipelineCaseReader(UnaryOperator<String> files) {
                                 .orElse(Map.of()),
                         test.get("references").map(PipelineCaseReader::references).orElse(Map.of()),
                         Set.copyOf(texts(test, "skipProcessors")),
-                        test.get("wait").map(PipelineCaseReader::delay).orElse(Duration.ZERO));
-        List<Input> inputs = list(required(test, "input")).stream().map(this::input).toList();
+                        test.get("wait").map(PipelineCaseReader::delay).orElse(Duration.ZERO),
+                        test.get("timeZone").map(PipelineCaseReader::timeZone).orElse("UTC"));
+        List<Input> inputs = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        for (YamlNode node : list(required(test, "input"))) {
+            Input input = input(node);
+            inputs.add(input);
+            if (input instanceof Input.Otlp otlp) {
+                OtlpJson.unknownKeys(otlp.requests()).stream()
+                        .limit(MAX_WARNINGS)
+                        .map(each -> "%s:%d: %s".formatted(name, node.position().line(), each))
+                        .forEach(warnings::add);
+            }
+        }
         List<Expectation> expectations =
                 map(required(test, "expect")).entries().stream()
                         .map(PipelineCaseReader::expectation)
@@ -77,7 +93,7 @@ record PipelineCaseReader(UnaryOperator<String> files) {
         if (inputs.isEmpty() || expectations.isEmpty()) {
             throw mistake(test, "a test needs at least one input and one exporter in expect");
         }
-        return new PipelineCase(setup, inputs, expectations, texts(test, "ignore"));
+        return new PipelineCase(setup, inputs, expectations, texts(test, "ignore"), warnings);
     }
 
     private static Map<String, String> references(YamlNode node) {
@@ -98,6 +114,13 @@ record PipelineCaseReader(UnaryOperator<String> files) {
                 .filter(each -> !each.isNegative() && each.compareTo(MAX_WAIT) <= 0)
                 .orElseThrow(
                         () -> mistake(node, "wait must be a duration of at most 30s, such as 2s"));
+    }
+
+    private static String timeZone(YamlNode node) {
+        if (!ZoneId.getAvailableZoneIds().contains(text(node))) {
+            throw mistake(node, "timeZone must be an IANA name, such as Europe/Berlin");
+        }
+        return text(node);
     }
 
     private Input input(YamlNode node) {
@@ -137,7 +160,7 @@ record PipelineCaseReader(UnaryOperator<String> files) {
             requests =
                     data instanceof MappingNode && !isFile
                             ? List.of(data.toValue())
-                            : json(isFile ? files.apply(text(data)) : text(data));
+                            : OtlpJson.requests(isFile ? files.apply(text(data)) : text(data));
         } catch (JsonException e) {
             throw mistake(data, (isFile ? text(data) : "otlp") + ": " + e.getMessage());
         }
@@ -151,17 +174,6 @@ record PipelineCaseReader(UnaryOperator<String> files) {
             }
         }
         return requests;
-    }
-
-    /** One request, or one on each line as the collector's file exporter writes them. */
-    private static List<Value> json(String text) {
-        List<String> lines =
-                text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-        boolean oneEach =
-                !lines.isEmpty()
-                        && lines.stream()
-                                .allMatch(line -> line.startsWith("{") && line.endsWith("}"));
-        return oneEach ? lines.stream().map(Json::read).toList() : List.of(Json.read(text));
     }
 
     private static Expectation expectation(YamlNode.Entry entry) {

@@ -12,17 +12,26 @@ import java.util.TreeMap;
  *
  * @param exporters each one that a pipeline of the rendering lists, also without records
  * @param refusals inputs that a pipeline answered with an error
- * @param warnings from the collector's log
+ * @param log the collector's warnings and errors
  */
 public record PipelineOutput(
-        Map<String, Exported> exporters, List<String> refusals, List<String> warnings) {
+        Map<String, Exported> exporters, List<String> refusals, List<String> log, Inputs inputs) {
     /**
-     * @param records sorted, because the order of concurrent pipelines varies
+     * @param records sorted, and without the fields that the test ignores
      * @param bytes as uncompressed OTLP JSON
      */
-    public record Exported(List<Value> records, long bytes) {
-        static final Exported NOTHING = new Exported(List.of(), 0);
+    public record Exported(List<Value> records, long bytes, CapturedData captured) {
+        static final Exported NOTHING = new Exported(List.of(), 0, CapturedData.NOTHING);
     }
+
+    /**
+     * What became of the test's input.
+     *
+     * @param captured before any processor; only if the test has negative assertions
+     * @param unread a sentence for each file that its receiver does not read
+     * @param warnings what could not be checked
+     */
+    public record Inputs(CapturedData captured, List<String> unread, List<String> warnings) {}
 
     /** A paragraph for each unmet assertion, golden files aside. */
     public List<String> failures(PipelineCase test) {
@@ -37,10 +46,25 @@ public record PipelineOutput(
                                         expectation.exporter(),
                                         String.join(", ", exporters.keySet())));
             } else {
-                failures.addAll(expectation.failures(exported.records()));
+                failures.addAll(expectation.failures(exported.captured()));
             }
         }
         return failures;
+    }
+
+    /** A sentence for each reason why a test that passes may prove nothing. */
+    public List<String> warnings(PipelineCase test) {
+        List<String> warnings = new ArrayList<>(test.warnings());
+        warnings.addAll(inputs.warnings());
+        for (Expectation each : test.expectations()) {
+            if (exporters.containsKey(each.exporter())) {
+                warnings.addAll(
+                        new NegativeAssertions(
+                                        each, inputs.captured(), of(each.exporter()).captured())
+                                .warnings(!inputs.unread().isEmpty()));
+            }
+        }
+        return warnings;
     }
 
     /** The content of the test's golden file; empty when it asks for none. */

@@ -58,13 +58,14 @@ public final class PipelineRunner {
         }
         for (int attempt = 1; ; attempt++) {
             try (ScratchDirectory scratch = ScratchDirectory.create();
-                    OtlpSink sink = OtlpSink.start()) {
+                    OtlpSink sink = OtlpSink.start();
+                    OtlpSink inputSink = OtlpSink.start()) {
                 return runOnce(
                         collector,
                         new IsolatedConfig(rendered, test, rules),
                         test,
                         scratch,
-                        sink,
+                        new Sinks(sink, inputSink),
                         test.setup().delay().plus(RETRY_DELAY.multipliedBy(attempt - 1)));
             } catch (PipelineException e) {
                 if (attempt == MAX_ATTEMPTS || !e.isRetryable()) {
@@ -79,15 +80,20 @@ public final class PipelineRunner {
         }
     }
 
+    /** Separate, so that the copy of the input does not count against the output's size limit. */
+    private record Sinks(OtlpSink output, OtlpSink input) {}
+
     private PipelineOutput runOnce(
             CollectorProgram collector,
             IsolatedConfig isolated,
             PipelineCase test,
             ScratchDirectory scratch,
-            OtlpSink sink,
+            Sinks sinks,
             Duration delay)
             throws IOException, InterruptedException {
         Map<Integer, Input.Otlp> byPort = new LinkedHashMap<>();
+        List<String> unread = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         List<Integer> ports = freePorts(test.inputs().size() + 1);
         for (int index = 0; index < test.inputs().size(); index++) {
             switch (test.inputs().get(index)) {
@@ -95,13 +101,22 @@ public final class PipelineRunner {
                     isolated.addOtlpInput(otlp, ports.get(index));
                     byPort.put(ports.get(index), otlp);
                 }
-                case Input.Lines lines -> isolated.addLines(lines, scratch, "myrctl-" + index);
+                case Input.Lines lines ->
+                        report(
+                                lines,
+                                isolated.addLines(lines, scratch, "myrctl-" + index),
+                                unread,
+                                warnings);
             }
         }
         Value config =
                 isolated.build(
                         exporterTypes.computeIfAbsent(collector, PipelineRunner::exporterType),
-                        sink.url(),
+                        sinks.output().url(),
+                        Optional.of(sinks.input().url())
+                                .filter(_ ->
+                                        test.expectations().stream()
+                                                .anyMatch(NegativeAssertions::existIn)),
                         ports.getLast());
         Instant start = Instant.now();
         try (RunningCollector running =
@@ -116,15 +131,48 @@ public final class PipelineRunner {
             Thread.sleep(delay);
             running.drain();
             Instant end = Instant.now();
+            Predicate<Instant> isDuringRun = time -> !time.isBefore(start) && !time.isAfter(end);
             return new PipelineOutput(
-                    exported(
-                            isolated.exporters(),
-                            sink.received(),
-                            test,
-                            time -> !time.isBefore(start) && !time.isAfter(end)),
+                    exported(isolated.exporters(), sinks.output().received(), test, isDuringRun),
                     refusals,
-                    running.warnings());
+                    running.warnings(),
+                    new PipelineOutput.Inputs(
+                            input(sinks.input(), test, isDuringRun), unread, warnings));
         }
+    }
+
+    private static void report(
+            Input.Lines lines,
+            FileSelection selection,
+            List<String> unread,
+            List<String> warnings) {
+        String path = lines.path().orElse("");
+        switch (selection) {
+            case FileSelection.Read _ -> {}
+            case FileSelection.NotRead(String reason) ->
+                    unread.add("%s does not read %s: %s".formatted(lines.receiver(), path, reason));
+            case FileSelection.Unknown(String reason) ->
+                    warnings.add(
+                            "not checked whether %s reads %s: %s"
+                                    .formatted(lines.receiver(), path, reason));
+        }
+    }
+
+    /**
+     * The lines are added as written, because operators may have removed a value. A part of the
+     * receivers' output is enough: what is missing can only cause a warning.
+     */
+    private static CapturedData input(
+            OtlpSink sink, PipelineCase test, Predicate<Instant> isDuringRun) {
+        return CapturedData.of(
+                        sink.receivedPart().stream().map(each -> parse(each.body())).toList(),
+                        isDuringRun)
+                .withLines(
+                        test.inputs().stream()
+                                .flatMap(input ->
+                                        input instanceof Input.Lines lines
+                                                ? lines.text().lines()
+                                                : Stream.empty()));
     }
 
     /** Returns the errors with which the pipelines answered. */
@@ -168,10 +216,12 @@ public final class PipelineRunner {
                             .filter(each -> each.exporter() == exporters.indexOf(exporter))
                             .map(OtlpSink.Export::body)
                             .toList();
+            CapturedData captured =
+                    CapturedData.of(
+                            bodies.stream().map(PipelineRunner::parse).toList(), isDuringRun);
             List<Value> records =
-                    bodies.stream()
-                            .flatMap(body -> OtlpRecords.of(parse(body), isDuringRun).stream())
-                            .map(each -> OtlpRecords.without(each, test.ignored()))
+                    captured.entries().stream()
+                            .map(each -> OtlpRecords.without(each.encoded(), test.ignored()))
                             .map(each -> Map.entry(Json.writeSorted(each), each))
                             .sorted(Map.Entry.comparingByKey())
                             .map(Map.Entry::getValue)
@@ -179,7 +229,9 @@ public final class PipelineRunner {
             exported.put(
                     exporter,
                     new PipelineOutput.Exported(
-                            records, bodies.stream().mapToLong(body -> body.length).sum()));
+                            records,
+                            bodies.stream().mapToLong(body -> body.length).sum(),
+                            captured));
         }
         return exported;
     }

@@ -24,6 +24,7 @@ record DataComparison(PipelineCaseFiles files, PipelineRuns runs) {
         List<String> names = new ArrayList<>();
         List<Supplier<Run>> tasks = new ArrayList<>();
         files.list()
+                .tests()
                 .forEach((name, file) -> {
                     try {
                         PipelineCase test = files.read(file);

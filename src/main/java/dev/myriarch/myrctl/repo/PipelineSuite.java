@@ -5,26 +5,32 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.collector.ParallelRuns;
+import dev.myriarch.myrctl.pipeline.Expectation;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.PipelineException;
+import dev.myriarch.myrctl.pipeline.PipelineOutput;
 import dev.myriarch.myrctl.report.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the pipeline tests of a repository and judges them.
  *
  * @param update whether golden files are rewritten instead of compared
+ * @param strict whether warnings fail
  */
-record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update) {
+record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update, boolean strict) {
     private static final String GROUP = "pipelines";
 
-    List<Report.Case> run(Snapshot snapshot) {
-        Map<String, String> tests = files.list();
+    List<Report.Case> run(PipelineCaseFiles.Listing listing, Snapshot snapshot) {
+        Map<String, String> tests = listing.tests();
         Map<String, SampleAgent> samples = PipelineRuns.samples(snapshot);
         List<PipelineRuns.Run> results =
                 ParallelRuns.all(
@@ -32,73 +38,106 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update)
                                 .map(file ->
                                         runs.prepare(() -> files.read(file), snapshot, samples))
                                 .toList());
-        GoldenDirectory golden = new GoldenDirectory(files.directory().resolve("golden"));
-        Set<String> unused = golden.names();
+        // By directory, the golden files that no test has claimed yet.
+        Map<String, Set<String>> unused = new TreeMap<>();
+        Stream.concat(Stream.of(""), tests.keySet().stream())
+                .map(PipelineCaseFiles::goldenDirectory)
+                .forEach(each -> unused.computeIfAbsent(each, _ -> golden(each).names()));
         List<Report.Case> cases = new ArrayList<>();
         for (String name : tests.keySet()) {
+            PipelineRuns.Run result = results.get(cases.size());
+            boolean wantsGolden =
+                    !(result instanceof PipelineRuns.Run.Done done)
+                            || done.test().expectations().stream().anyMatch(Expectation::golden);
+            boolean hasGolden =
+                    wantsGolden
+                            && Objects.requireNonNull(
+                                            unused.get(PipelineCaseFiles.goldenDirectory(name)))
+                                    .remove(PipelineCaseFiles.baseName(name));
             Report.Outcome outcome =
-                    switch (results.get(cases.size())) {
-                        case PipelineRuns.Run.NotRun(String reason) -> {
-                            unused.remove(name);
-                            yield new Report.Outcome.Failed("was not run", printable(reason));
-                        }
-                        case PipelineRuns.Run.Done done -> judge(name, done, golden, unused);
+                    switch (result) {
+                        case PipelineRuns.Run.NotRun(String reason) ->
+                                new Report.Outcome.Failed("was not run", printable(reason));
+                        case PipelineRuns.Run.Done done -> judge(name, done, hasGolden);
                     };
             cases.add(new Report.Case(GROUP, name, outcome));
         }
-        for (String name : unused) {
-            if (update) {
-                golden.delete(name);
-            }
-            cases.add(
-                    new Report.Case(
-                            GROUP,
-                            "golden/" + name,
-                            update
-                                    ? new Report.Outcome.Passed("deleted\n")
-                                    : new Report.Outcome.Failed(
-                                            "is a golden file that no test uses",
-                                            "--update deletes it\n")));
-        }
+        unused.forEach(
+                (directory, names) -> names.forEach(name -> cases.add(unused(directory, name))));
+        listing.skipped().forEach((name, reason) -> cases.add(skipped(name, reason)));
         return cases;
     }
 
-    /**
-     * @param unused the golden files that no test has claimed yet
-     */
-    private Report.Outcome judge(
-            String name, PipelineRuns.Run.Done run, GoldenDirectory golden, Set<String> unused) {
-        List<String> failures = new ArrayList<>(run.output().failures(run.test()));
-        String remarks = "";
-        Optional<String> actual = run.output().golden(run.test());
+    private GoldenDirectory golden(String directory) {
+        return new GoldenDirectory(files.directory().resolve(directory));
+    }
+
+    private Report.Case unused(String directory, String name) {
+        if (update) {
+            golden(directory).delete(name);
+        }
+        return new Report.Case(
+                GROUP,
+                directory + "/" + name,
+                update
+                        ? new Report.Outcome.Passed("deleted\n")
+                        : new Report.Outcome.Failed(
+                                "is a golden file that no test uses", "--update deletes it\n"));
+    }
+
+    private Report.Case skipped(String name, String reason) {
+        return new Report.Case(
+                GROUP,
+                name,
+                strict
+                        ? new Report.Outcome.Failed("was not run", printable(reason))
+                        : new Report.Outcome.Skipped(
+                                "warning: not run: " + OutputText.plain(reason)));
+    }
+
+    private Report.Outcome judge(String name, PipelineRuns.Run.Done run, boolean hasGolden) {
+        PipelineOutput output = run.output();
+        List<String> failures = new ArrayList<>(output.failures(run.test()));
+        List<String> warnings =
+                output.warnings(run.test()).stream()
+                        .map(each -> "warning: " + OutputText.plain(each) + "\n")
+                        .toList();
+        List<String> remarks = new ArrayList<>();
+        (strict ? failures : remarks).addAll(warnings);
+        Optional<String> actual = output.golden(run.test());
         if (actual.isPresent()) {
             Optional<String> expected;
             try {
-                expected = unused.remove(name) ? Optional.of(files.golden(name)) : Optional.empty();
+                expected = hasGolden ? Optional.of(files.golden(name)) : Optional.empty();
             } catch (PipelineException e) {
                 return new Report.Outcome.Failed("failed", printable(e.getMessage()));
             }
             // Output that fails an assertion, such as a leaked password, is never recorded.
             if (!expected.equals(actual) && update && failures.isEmpty()) {
-                golden.write(name, actual.get());
-                remarks = "written\n";
+                golden(PipelineCaseFiles.goldenDirectory(name))
+                        .write(PipelineCaseFiles.baseName(name), actual.get());
+                remarks.add("written\n");
             } else if (!expected.equals(actual)) {
-                failures.add(
-                        expected.map(text ->
-                                        "--- golden/%s.yaml\n+++ output\n%s"
-                                                .formatted(
-                                                        name, LineDiff.hunks(text, actual.get())))
-                                .orElse(
-                                        "it has no golden file; --update writes it when the other assertions hold\n"));
+                failures.add(difference(name, expected, actual.get()));
             }
         }
+        output.inputs().unread().forEach(each -> remarks.add(OutputText.plain(each) + "\n"));
         if (failures.isEmpty()) {
-            return new Report.Outcome.Passed(remarks);
+            return new Report.Outcome.Passed(String.join("", remarks));
         }
-        run.output()
-                .warnings()
-                .forEach(warning -> failures.add("collector log: " + warning + "\n"));
+        failures.addAll(remarks);
+        output.log().forEach(line -> failures.add("collector log: " + line + "\n"));
         return new Report.Outcome.Failed("failed", printable(String.join("", failures)));
+    }
+
+    private static String difference(String name, Optional<String> expected, String actual) {
+        return expected.map(text ->
+                        "--- %s\n+++ output\n%s"
+                                .formatted(
+                                        PipelineCaseFiles.goldenFile(name),
+                                        LineDiff.hunks(text, actual)))
+                .orElse(
+                        "it has no golden file; --update writes it when the other assertions hold\n");
     }
 
     /** Indented, so that no line of test data starts like a command of a CI system. */

@@ -169,7 +169,7 @@ final class RepositoryFix {
                                 "fleet %s: not checked, because it renders for no sample agent; \"myrctl plan\" checks it for its real agents"
                                         .formatted(fleet.name())));
         if (report.stream().anyMatch(line -> line.kind() == Kind.UPDATED)
-                && !PipelineCaseFiles.of(cli, root).list().isEmpty()) {
+                && !PipelineCaseFiles.of(cli, root).list().tests().isEmpty()) {
             say(
                     Kind.NOTE,
                     "updated fragments can change what pipeline tests need and get; run \"myrctl test --collector auto\"");
@@ -224,10 +224,13 @@ final class RepositoryFix {
         List<PipelineTestFiles> tests = new ArrayList<>();
         PipelineCaseFiles.of(cli, root)
                 .list()
+                .tests()
                 .forEach((name, file) ->
                         parse(
                                         TESTS + file,
-                                        parse(TESTS + "golden/" + name + ".yaml", Optional.empty()))
+                                        parse(
+                                                TESTS + PipelineCaseFiles.goldenFile(name),
+                                                Optional.empty()))
                                 .ifPresent(tests::add));
         return tests;
     }

@@ -9,6 +9,7 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.report.Report;
 import dev.myriarch.myrctl.report.ReportFormat;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,6 +48,12 @@ public final class TestCommand implements Callable<Integer> {
             description = "Rewrites the golden files and deletes those without a sample or test.")
     private boolean update;
 
+    @Option(
+            names = "--strict",
+            description =
+                    "Warnings fail, too: a pipeline test that cannot fail, or one that is not run.")
+    private boolean strict;
+
     public TestCommand(CliContext cli) {
         this.cli = cli;
     }
@@ -66,16 +74,22 @@ public final class TestCommand implements Callable<Integer> {
         Optional<PipelineRuns> runs = pipelines.runs(cli);
         List<Report.Case> cases = new ArrayList<>();
         Snapshot served = publicUrl.applyTo(snapshot, cli);
-        int count = tests.list().size();
+        PipelineCaseFiles.Listing listing = tests.list();
+        int count = listing.tests().size();
         // A repository can have pipeline tests without golden renderings.
         if (runs.isEmpty() || count == 0 || !golden.names().isEmpty()) {
             cases.addAll(compare(served, golden));
         }
-        runs.ifPresent(each -> cases.addAll(new PipelineSuite(tests, each, update).run(served)));
+        runs.ifPresent(each ->
+                cases.addAll(new PipelineSuite(tests, each, update, strict).run(listing, served)));
         if (runs.isPresent() && count == 0) {
             cli.err().println("there are no pipeline tests in " + tests.shown());
         } else if (runs.isEmpty() && count > 0) {
-            cli.err().println("not run without --collector: " + Plural.of(count, "pipeline test"));
+            String notRun = "not run without --collector: " + Plural.of(count, "pipeline test");
+            if (strict) {
+                throw CommandException.trouble(notRun + "; --strict needs them to run");
+            }
+            cli.err().println(notRun);
         }
         Report report =
                 new Report(
@@ -148,20 +162,27 @@ public final class TestCommand implements Callable<Integer> {
 
     private void print(List<Report.Case> cases) {
         long failed = 0;
+        long skipped = 0;
         for (Report.Case each : cases) {
+            String name = OutputText.plain(each.name());
             String text =
                     switch (each.outcome()) {
                         case Report.Outcome.Passed(String remarks) ->
-                                remarks.isEmpty() ? "" : each.name() + ": " + remarks;
+                                remarks.lines()
+                                        .map(line -> name + ": " + line + "\n")
+                                        .collect(Collectors.joining());
                         case Report.Outcome.Failed(String summary, String details) -> {
                             failed++;
-                            yield each.name() + " " + summary + "\n" + details;
+                            yield name + " " + summary + "\n" + details;
                         }
-                        case Report.Outcome.Skipped(String reason) ->
-                                each.name() + ": " + reason + "\n";
+                        case Report.Outcome.Skipped(String reason) -> {
+                            skipped++;
+                            yield name + ": " + reason + "\n";
+                        }
                     };
             cli.out().print(text);
         }
-        cli.out().println("%d of %d as expected".formatted(cases.size() - failed, cases.size()));
+        long judged = cases.size() - skipped;
+        cli.out().println("%d of %d as expected".formatted(judged - failed, judged));
     }
 }

@@ -52,7 +52,7 @@ myrctl:
           myrctl diff "$CI_MERGE_REQUEST_DIFF_BASE_SHA..HEAD" gitops --data --collector "$MYRCTL_COLLECTOR" --exit-code=false --output markdown >data.md
           { echo; cat data.md; } | tee -a comment.md
         fi
-        myrctl test gitops --collector "$MYRCTL_COLLECTOR"
+        myrctl test gitops --strict --collector "$MYRCTL_COLLECTOR"
       fi
   # Runs after a failure, too, in a shell of its own.
   after_script:

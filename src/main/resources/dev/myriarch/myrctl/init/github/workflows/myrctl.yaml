@@ -73,7 +73,7 @@ jobs:
       - name: Pipeline tests
         run: |
           if [ -n "$MYRCTL_COLLECTOR" ] && [ -d gitops/samples/tests ]; then
-            myrctl test gitops --collector "$MYRCTL_COLLECTOR"
+            myrctl test gitops --strict --collector "$MYRCTL_COLLECTOR"
           fi
       - name: Comment on the pull request
         if: always() && github.event.pull_request.head.repo.full_name == github.repository && github.actor != 'dependabot[bot]'

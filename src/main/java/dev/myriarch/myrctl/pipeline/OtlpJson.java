@@ -1,0 +1,165 @@
+package dev.myriarch.myrctl.pipeline;
+
+import dev.myriarch.lib.base.Nearest;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Reads a test's OTLP JSON, and finds the keys that a collector would drop without an error. */
+final class OtlpJson {
+    private static final Pattern SNAKE_CASE = Pattern.compile("_([a-z])");
+
+    /** A message of OTLP on each line, then its keys; {@code key:Message} for a nested one. */
+    private static final Map<String, Map<String, String>> MESSAGES =
+            parse(
+                    """
+                    Request resourceLogs:ResourceLogs resourceMetrics:ResourceMetrics resourceSpans:ResourceSpans
+                    ResourceLogs resource:Resource scopeLogs:ScopeLogs schemaUrl
+                    ResourceMetrics resource:Resource scopeMetrics:ScopeMetrics schemaUrl
+                    ResourceSpans resource:Resource scopeSpans:ScopeSpans schemaUrl
+                    Resource attributes:KeyValue droppedAttributesCount entityRefs:EntityRef
+                    EntityRef schemaUrl type idKeys descriptionKeys
+                    ScopeLogs scope:Scope logRecords:LogRecord schemaUrl
+                    ScopeMetrics scope:Scope metrics:Metric schemaUrl
+                    ScopeSpans scope:Scope spans:Span schemaUrl
+                    Scope name version attributes:KeyValue droppedAttributesCount
+                    KeyValue key value:AnyValue
+                    AnyValue stringValue boolValue intValue doubleValue bytesValue arrayValue:Array kvlistValue:KeyValues
+                    Array values:AnyValue
+                    KeyValues values:KeyValue
+                    LogRecord timeUnixNano observedTimeUnixNano severityNumber severityText body:AnyValue \
+                    attributes:KeyValue droppedAttributesCount flags traceId spanId eventName
+                    Span traceId spanId traceState parentSpanId flags name kind startTimeUnixNano endTimeUnixNano \
+                    attributes:KeyValue droppedAttributesCount events:Event droppedEventsCount links:Link \
+                    droppedLinksCount status:Status
+                    Event timeUnixNano name attributes:KeyValue droppedAttributesCount
+                    Link traceId spanId traceState attributes:KeyValue droppedAttributesCount flags
+                    Status message code
+                    Metric name description unit metadata:KeyValue gauge:Gauge sum:Sum histogram:Histogram \
+                    exponentialHistogram:Exponential summary:Summary
+                    Gauge dataPoints:NumberPoint
+                    Sum dataPoints:NumberPoint aggregationTemporality isMonotonic
+                    Histogram dataPoints:HistogramPoint aggregationTemporality
+                    Exponential dataPoints:ExponentialPoint aggregationTemporality
+                    Summary dataPoints:SummaryPoint
+                    NumberPoint attributes:KeyValue startTimeUnixNano timeUnixNano asDouble asInt exemplars:Exemplar flags
+                    HistogramPoint attributes:KeyValue startTimeUnixNano timeUnixNano count sum bucketCounts \
+                    explicitBounds exemplars:Exemplar flags min max
+                    ExponentialPoint attributes:KeyValue startTimeUnixNano timeUnixNano count sum scale zeroCount \
+                    positive:Buckets negative:Buckets flags exemplars:Exemplar min max zeroThreshold
+                    Buckets offset bucketCounts
+                    SummaryPoint attributes:KeyValue startTimeUnixNano timeUnixNano count sum quantileValues:Quantile flags
+                    Quantile quantile value
+                    Exemplar filteredAttributes:KeyValue timeUnixNano asDouble asInt spanId traceId
+                    """);
+
+    private OtlpJson() {}
+
+    private static Map<String, Map<String, String>> parse(String table) {
+        Map<String, Map<String, String>> messages = new HashMap<>();
+        for (String line : table.lines().toList()) {
+            List<String> words = List.of(line.split(" "));
+            Map<String, String> keys = new HashMap<>();
+            for (String word : words.subList(1, words.size())) {
+                keys.put(word.replaceFirst(":.*", ""), word.replaceFirst("[^:]*:?", ""));
+            }
+            messages.put(words.getFirst(), Map.copyOf(keys));
+        }
+        return Map.copyOf(messages);
+    }
+
+    /**
+     * One request, or several in a row: on a line each as the file exporter writes them, or
+     * indented.
+     *
+     * @throws JsonException with the line in {@code text}
+     */
+    static List<Value> requests(String text) {
+        List<Value> requests = new ArrayList<>();
+        int start = 0;
+        do {
+            int end = endOfObject(text, start);
+            try {
+                requests.add(Json.read(text.substring(start, end)));
+            } catch (JsonException e) {
+                // Fails again, with the position counted from the start of the text.
+                Json.read(
+                        text.substring(0, start).replaceAll("[^\n]", " ")
+                                + text.substring(start, end));
+                throw e;
+            }
+            start = end;
+            while (start < text.length() && Character.isWhitespace(text.charAt(start))) {
+                start++;
+            }
+        } while (start < text.length());
+        return requests;
+    }
+
+    /** The index after the brace that closes the next object, or the end of the text. */
+    private static int endOfObject(String text, int start) {
+        int depth = 0;
+        boolean inString = false;
+        int index = start;
+        while (index < text.length()) {
+            char next = text.charAt(index);
+            index += inString && next == '\\' ? 2 : 1;
+            if (next == '"') {
+                inString = !inString;
+            } else if (!inString && next == '{') {
+                depth++;
+            } else if (!inString && next == '}' && --depth == 0) {
+                return index;
+            }
+        }
+        return text.length();
+    }
+
+    /** A sentence for each distinct key that OTLP does not have at its place. */
+    static List<String> unknownKeys(List<Value> requests) {
+        Set<String> found = new LinkedHashSet<>();
+        requests.forEach(request -> collect(request, "Request", "the request", found));
+        return List.copyOf(found);
+    }
+
+    private static void collect(Value value, String message, String parent, Set<String> found) {
+        Map<String, String> keys = MESSAGES.get(message);
+        if (keys == null) {
+            return;
+        }
+        value.elementsOrEmpty().forEach(each -> collect(each, message, parent, found));
+        value.entriesOrEmpty()
+                .forEach((key, child) -> {
+                    String name =
+                            SNAKE_CASE
+                                    .matcher(key)
+                                    .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
+                    // The collector reads time_unix_nano and timeUnixNano, but no mixture of them.
+                    boolean isMixed =
+                            !name.equals(key) && !key.equals(key.toLowerCase(Locale.ROOT));
+                    String nested = keys.get(name);
+                    if (nested != null && !isMixed) {
+                        collect(child, nested, name, found);
+                    } else {
+                        List<String> known = keys.keySet().stream().sorted().toList();
+                        String hint = Nearest.hint(key, known);
+                        found.add(
+                                "the collector drops the unknown key \"%s\" in %s%s"
+                                        .formatted(
+                                                key,
+                                                parent,
+                                                hint.isEmpty()
+                                                        ? "; known: " + String.join(", ", known)
+                                                        : hint));
+                    }
+                });
+    }
+}
