@@ -2828,6 +2828,12 @@ paths:
           in: query
           description: Only events newer than this ID
           schema: {type: integer, format: int64, minimum: 0, default: 0}
+        - name: signed
+          in: query
+          description: |
+            NDJSON only. Adds a last line whose `envelope` signs all other lines and the filters, for
+            `myrctl audit verify --key`
+          schema: {type: boolean, default: false}
         - {$ref: "#/components/parameters/format"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}

@@ -31,6 +31,9 @@ describe('the audit log', () => {
     expect(screen.getByRole('link', { name: 'NDJSON' }).getAttribute('href')).toContain(
       'actor=dora*&format=ndjson',
     );
+    expect(screen.getByRole('link', { name: 'Signed NDJSON' }).getAttribute('href')).toContain(
+      'actor=dora*&signed=true&format=ndjson',
+    );
   });
 
   it('says what came since, and shows it when one wants it', async () => {

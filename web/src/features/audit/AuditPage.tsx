@@ -61,6 +61,9 @@ function Log() {
                 <a href={auditFileUrl(query, 'ndjson')} download>
                   NDJSON
                 </a>
+                <a href={auditFileUrl({ ...query, signed: true }, 'ndjson')} download>
+                  Signed NDJSON
+                </a>
               </span>
             }
             flush

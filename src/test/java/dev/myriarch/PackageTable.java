@@ -402,13 +402,13 @@ final class PackageTable {
                         "base: digests",
                         "json: statements",
                         "cluster: replicas share their key"),
-                core("audit"),
+                core("audit", "evidence: signs exports and verifies them"),
                 adapter(
                         "audit.pg",
                         "audit",
                         "db: its SQL",
                         "cluster: the leader extends the hash chain"),
-                api("audit.api", "audit"),
+                api("audit.api", "audit", "evidence: the key that signs exports"),
                 core("auth", "audit: logins are recorded", "outbound: calls the identity provider")
                         .with("org.bouncycastle"),
                 adapter("auth.pg", "auth", "db: its SQL"),

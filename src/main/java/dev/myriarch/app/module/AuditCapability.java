@@ -8,9 +8,11 @@ import dev.myriarch.platform.audit.pg.AuditReaderPg;
 import dev.myriarch.platform.auth.pg.PrincipalNamesPg;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
+import dev.myriarch.platform.evidence.SigningKey;
 import dev.myriarch.platform.gen.Operation;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** Shows who did what, and lets the leader chain it. */
 public final class AuditCapability implements Capability {
@@ -19,11 +21,12 @@ public final class AuditCapability implements Capability {
     private final AuditHandlers handlers;
     private final AuditChainJob chain;
 
-    public AuditCapability(Core core) {
+    public AuditCapability(Core core, Optional<SigningKey> key) {
         handlers =
                 new AuditHandlers(
                         new AuditReaderPg(core.database()),
                         new PrincipalNamesPg(core.database())::find,
+                        EvidenceCapability.keys(core, key)::current,
                         core.clock());
         chain =
                 new AuditChainJob(

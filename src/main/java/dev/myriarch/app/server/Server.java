@@ -151,7 +151,7 @@ public final class Server {
                         readOnly,
                         releases,
                         notifications,
-                        new AuditCapability(core),
+                        new AuditCapability(core, settings.signingKey()),
                         new EvidenceCapability(core, settings.signingKey()),
                         new RetentionCapability(settings, core),
                         new AgentCleanupCapability(core),

@@ -48,13 +48,7 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "The file from myrctl rollout evidence or the rollout page.")
     private Path file = Path.of("");
 
-    @Option(
-            names = "--key",
-            paramLabel = "PEM",
-            required = true,
-            description =
-                    "File with the server's public keys, saved beforehand from"
-                            + " /.well-known/myriarch-signing-key.pem.")
+    @Option(names = "--key", paramLabel = "PEM", required = true, description = KeyFile.DESCRIPTION)
     private Path keys = Path.of("");
 
     @Option(names = "--print", description = "Prints the full evidence as JSON.")
@@ -70,7 +64,7 @@ public final class VerifyCommand implements Callable<Integer> {
             throw CommandException.trouble(
                     "\"%s\" cannot be verified; only evidence can".formatted(what));
         }
-        List<VerificationKey> trusted = trusted();
+        List<VerificationKey> trusted = KeyFile.read(cli, keys);
         byte[] signed = text(file).getBytes(StandardCharsets.UTF_8);
         Value evidence;
         try {
@@ -85,14 +79,6 @@ public final class VerifyCommand implements Callable<Integer> {
             summary(evidence).forEach(line -> cli.out().println(OutputText.plain(line)));
         }
         return 0;
-    }
-
-    private List<VerificationKey> trusted() {
-        try {
-            return VerificationKey.readAll(text(keys));
-        } catch (EvidenceException e) {
-            throw CommandException.trouble("%s: %s".formatted(keys, e.getMessage()));
-        }
     }
 
     private String text(Path path) {

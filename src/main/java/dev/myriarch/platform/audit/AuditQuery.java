@@ -2,8 +2,10 @@ package dev.myriarch.platform.audit;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Which events are wanted. A text that ends with {@code *} means all that begin with the rest; an
@@ -22,15 +24,6 @@ public record AuditQuery(
         Optional<Boolean> result,
         Between between,
         Ids ids) {
-    private static final AuditQuery EVERYTHING =
-            new AuditQuery(
-                    "",
-                    "",
-                    new About("", "", Optional.empty()),
-                    Optional.empty(),
-                    new Between(Optional.empty(), Optional.empty()),
-                    Ids.ALL);
-
     public AuditQuery {
         Objects.requireNonNull(actor, "actor");
         Objects.requireNonNull(action, "action");
@@ -71,7 +64,24 @@ public record AuditQuery(
 
     /** Whether there is no filter at all. */
     public boolean isEverything() {
-        return equals(EVERYTHING);
+        return filters().isEmpty();
+    }
+
+    /** The filters by their query parameters; empty for the whole log. */
+    public Map<String, String> filters() {
+        Map<String, String> filters = new TreeMap<>();
+        filters.put("actor", actor);
+        filters.put("action", action);
+        filters.put("targetType", about.type());
+        filters.put("targetId", about.id());
+        filters.put("newerThan", ids.above() == Ids.ALL.above() ? "" : String.valueOf(ids.above()));
+        filters.put("after", ids.below() == Ids.ALL.below() ? "" : String.valueOf(ids.below()));
+        filters.values().removeIf(String::isEmpty);
+        about.fleets().ifPresent(fleets -> filters.put("fleet", String.join(",", fleets)));
+        result.ifPresent(success -> filters.put("result", success ? "success" : "failure"));
+        between.from().ifPresent(time -> filters.put("from", time.toString()));
+        between.to().ifPresent(time -> filters.put("to", time.toString()));
+        return filters;
     }
 
     /** The same for events that are older than this one. */

@@ -37,6 +37,8 @@ public final class ExportCheck {
     private Optional<AuditEntry.Link> end = Optional.empty();
     private boolean isNotedSeen;
     private boolean hasNames;
+    private boolean allowsGaps;
+    private boolean hasTooManyGaps;
     private long oldest = Long.MAX_VALUE;
     private int lines;
     private long checked;
@@ -73,6 +75,11 @@ public final class ExportCheck {
         if (before.isEmpty()) {
             hashes.put(0L, AuditChain.START);
         }
+    }
+
+    /** For a filtered export: {@link #add} then accepts any number of missing entries. */
+    public void allowGaps() {
+        allowsGaps = true;
     }
 
     /**
@@ -117,7 +124,11 @@ public final class ExportCheck {
         } else {
             hashes.put(line.position(), line.hash());
         }
-        if (waiting.size() > MOST_WAITING) {
+        if (waiting.size() > MOST_WAITING && allowsGaps) {
+            hasTooManyGaps = true;
+            waiting.clear();
+            hashes.clear();
+        } else if (waiting.size() > MOST_WAITING) {
             throw new IllegalArgumentException(
                     "the entries before %d lines are missing: only a whole log can be checked, so export it without filters"
                             .formatted(waiting.size()));
@@ -203,6 +214,15 @@ public final class ExportCheck {
 
     /** After the last line: what does not fit; empty: nothing. */
     public List<String> findings() {
+        return findings(true);
+    }
+
+    /** Without the missing entries, which a filtered export has. */
+    public List<String> findingsExceptGaps() {
+        return findings(false);
+    }
+
+    private List<String> findings(boolean withGaps) {
         List<String> all = new ArrayList<>();
         misfits.forEach((position, misfit) -> {
             // Where only the hash of an entry was changed, the one after it is sound.
@@ -225,15 +245,9 @@ public final class ExportCheck {
                         all.add(
                                 entry
                                         + " has no place in the chain, and later ones have; if it is new, export again in a minute"));
-        Optional<Line> first = unchecked();
-        waiting.values().stream()
-                .filter(line -> first.filter(line::equals).isEmpty())
-                .sorted((one, other) -> Long.compare(one.position(), other.position()))
-                .limit(MOST_FINDINGS)
-                .forEach(line ->
-                        all.add(
-                                "line %d: the entry before %s is missing"
-                                        .formatted(line.number(), line.name())));
+        if (withGaps) {
+            all.addAll(gaps());
+        }
         if (noted.isPresent() && !isNotedSeen) {
             all.add(
                     "position %d, which was noted, is not in the file"
@@ -242,14 +256,31 @@ public final class ExportCheck {
         return all;
     }
 
+    private List<String> gaps() {
+        if (hasTooManyGaps) {
+            return List.of(
+                    "the entries before more than %d lines are missing".formatted(MOST_WAITING));
+        }
+        Optional<Line> first = unchecked();
+        return waiting.values().stream()
+                .filter(line -> first.filter(line::equals).isEmpty())
+                .sorted((one, other) -> Long.compare(one.position(), other.position()))
+                .limit(MOST_FINDINGS)
+                .map(line ->
+                        "line %d: the entry before %s is missing"
+                                .formatted(line.number(), line.name()))
+                .toList();
+    }
+
+    /** Where the server noticed that entries may be lost. */
+    public List<String> seams() {
+        return List.copyOf(seams);
+    }
+
     /** What else to know: seams of the log, and what cannot be checked with this file alone. */
     public List<String> remarks() {
         List<String> all = new ArrayList<>(seams);
-        unchecked()
-                .ifPresent(line ->
-                        all.add(
-                                "not checked: line %d: %s, because the file does not have the entry before it"
-                                        .formatted(line.number(), line.name())));
+        missingStart().ifPresent(all::add);
         if (hasNames) {
             all.add(
                     "not checked: actorName and targetName, which may change; the ids beside them were"
@@ -259,6 +290,14 @@ public final class ExportCheck {
                 .limit(MOST_FINDINGS)
                 .forEach(entry -> all.add("not checked: " + entry + ", which was too new"));
         return all;
+    }
+
+    /** The remark for a file that does not begin with the first entry of the chain. */
+    public Optional<String> missingStart() {
+        return unchecked()
+                .map(line ->
+                        "not checked: line %d: %s, because the file does not have the entry before it"
+                                .formatted(line.number(), line.name()));
     }
 
     /** The oldest entry of a log whose beginning was removed for its age. */

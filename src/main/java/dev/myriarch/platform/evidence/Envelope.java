@@ -19,6 +19,9 @@ public final class Envelope {
     /** Names the form of what is said about a rollout; another form gets another name. */
     public static final String ROLLOUT = "https://myriarch.dev/evidence/rollout/v1";
 
+    /** Names the form of what is said about an export of the audit log. */
+    public static final String AUDIT_EXPORT = "https://myriarch.dev/evidence/audit-export/v1";
+
     /** Larger than the evidence of any fleet; only a person with a file meets this bound. */
     private static final JsonLimits LIMITS = new JsonLimits(256 << 20, 100, 20_000_000, 400);
 

@@ -15,6 +15,8 @@ import dev.myriarch.lib.http.rest.ApiResponse;
 import dev.myriarch.lib.http.rest.ListFile;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.ExportSignature;
+import dev.myriarch.platform.audit.ExportSignatureCheck;
 import dev.myriarch.platform.audit.pg.AuditChainPg;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.audit.pg.AuditReaderPg;
@@ -24,6 +26,7 @@ import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
+import dev.myriarch.platform.evidence.SigningKey;
 import dev.myriarch.platform.gen.AuditEventDto;
 import dev.myriarch.platform.gen.AuditEventPageDto;
 import dev.myriarch.platform.gen.Operation;
@@ -51,6 +54,7 @@ import org.junit.jupiter.api.Test;
 
 final class AuditServerTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
+    private static final SigningKey KEY = SigningKey.create();
     private static final Instant NOW = Instant.parse("2026-01-31T12:00:00.123Z");
     private static final String ADA = "00000000-0000-0000-0000-00000000000a";
     private static final String ROLLOUT = "00000000-0000-0000-0000-000000000001";
@@ -98,6 +102,7 @@ final class AuditServerTest {
                         new AuditHandlers(
                                         new AuditReaderPg(DATABASE.database()),
                                         new PrincipalNamesPg(DATABASE.database())::find,
+                                        () -> KEY,
                                         InstantSource.fixed(NOW))
                                 .handlers());
         handlers.put(Operation.ACKNOWLEDGE_RELEASE, _ -> answer);
@@ -249,6 +254,55 @@ final class AuditServerTest {
                 .hasSize(ListFile.PIECE + 2)
                 .allSatisfy(
                         line -> assertThat(AuditEventDto.read(Json.read(line)).id()).isPositive());
+    }
+
+    private ExportSignature signature(String query) throws Exception {
+        ExportSignatureCheck check = new ExportSignatureCheck();
+        server.get("/audit?format=ndjson&signed=true" + query).body().lines().forEach(check::add);
+        ExportSignatureCheck.Result result = check.finish(List.of(KEY.checking()));
+        assertThat(result.findings()).isEmpty();
+        return result.signature().orElseThrow();
+    }
+
+    @Test
+    void signedExportIsThePlainOneAndALineThatSignsItsDigest() throws Exception {
+        IntStream.range(0, ListFile.PIECE + 1)
+                .forEach(_ -> add(AuditAction.LOGIN, "user:" + ADA, "a\u2028\u00fc\r", Map.of()));
+        String plain = server.get("/audit?format=ndjson").body();
+
+        assertThat(server.get("/audit?format=ndjson&signed=true").body())
+                .startsWith(plain)
+                .hasLineCount(ListFile.PIECE + 2);
+        assertThat(signature("").lines().sha256()).isEqualTo(Sha256.hex(plain));
+        assertThat(signature("").filters()).isEmpty();
+        assertThat(server.get("/audit?format=csv&signed=true").statusCode()).isEqualTo(400);
+        assertThat(server.get("/audit?signed=true").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void signatureNamesEveryFilterAndTheCallersFleets() throws Exception {
+        for (String filter :
+                List.of(
+                        "actor=a",
+                        "action=b*",
+                        "targetType=c",
+                        "targetId=d",
+                        "fleet=e",
+                        "result=failure",
+                        "from=" + NOW,
+                        "to=" + NOW,
+                        "after=3",
+                        "newerThan=2")) {
+            assertThat(signature("&" + filter).filters()).hasToString("{" + filter + "}");
+        }
+
+        rights =
+                new Rights(
+                        Role.OPERATOR,
+                        new FleetScope(Optional.empty(), Optional.of(Set.of("edge-eu"))));
+
+        assertThat(signature("").filters()).isEqualTo(Map.of("fleet", "edge-eu"));
+        assertThat(signature("&fleet=edge-us").filters()).isEqualTo(Map.of("fleet", ""));
     }
 
     @Test
