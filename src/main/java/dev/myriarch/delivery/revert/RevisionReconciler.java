@@ -87,6 +87,7 @@ public final class RevisionReconciler {
     private Map<Pin, String> passPinsOn(
             Snapshot active, Map<String, Pin> pins, Map<String, FleetRevisions> fleets) {
         Map<Pin, String> moved = new HashMap<>();
+        List<Pin> inherited = new ArrayList<>();
         // A pin that holds comes last, so that it replaces a suspended one.
         for (Pin pin :
                 pins.values().stream()
@@ -103,6 +104,7 @@ public final class RevisionReconciler {
             List<String> successors = context.renderer().successors(pin, active);
             for (String name : successors) {
                 Pin next = pin.requestedAgain(name, newId());
+                inherited.add(next);
                 // Of merged fleets, a pin that would end must not replace one that stays.
                 boolean isTaken =
                         Objects.requireNonNull(fleets.get(name))
@@ -120,7 +122,17 @@ public final class RevisionReconciler {
                 moved.put(pin, "moves the pin to fleet " + String.join(", ", successors));
             }
         }
+        inherited.forEach(pin ->
+                fleets.computeIfPresent(pin.fleet(), (_, fleet) -> merged(active, fleet, pin)));
         return moved;
+    }
+
+    /** A fleet has one pin, which also withholds the changes of the pins that it replaces. */
+    private FleetRevisions merged(Snapshot active, FleetRevisions fleet, Pin inherited) {
+        return fleet.pin().filter(kept -> !kept.equals(inherited)).isPresent()
+                        && stays(active, inherited)
+                ? fleet.withholding(inherited.reverted(), context.clock().instant())
+                : fleet;
     }
 
     private boolean stays(Snapshot active, Pin pin) {
@@ -163,6 +175,7 @@ public final class RevisionReconciler {
 
     private void settle(
             Snapshot active, Map<String, Pin> pins, Map<String, FleetRevisions> fleets) {
+        RevisionStore store = context.revisions().store();
         Predicate<FleetRevisions> exists = each -> active.fleet(each.fleet()).isPresent();
         Predicate<FleetRevisions> isPinned =
                 each ->
@@ -173,8 +186,10 @@ public final class RevisionReconciler {
                 fleets.values().stream()
                         .filter(exists.and(isPinned.negate()))
                         .filter(each -> !each.isSettled(active.revision()))
+                        // An unfinished change does not become good because its agents have left.
+                        .filter(each -> !each.endsUnfinished() || store.hasMembers(each.fleet()))
                         .toList();
-        for (String name : context.revisions().store().settled(behind)) {
+        for (String name : store.settled(behind)) {
             fleets.computeIfPresent(
                     name, (_, each) -> each.settled(active.revision(), context.clock().instant()));
         }

@@ -31,7 +31,10 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
          * Its rollout has paused on a failure, was replaced after one, or has only failed targets.
          */
         FAILING,
-        /** Its rollout was rolled back or aborted, or has failed; or see {@link #revertingFix}. */
+        /**
+         * Its rollout was rolled back or aborted, or has failed; or see {@link #revertingFix} and
+         * {@link #withholding}.
+         */
         STOPPED,
         /** It was good until an operator reverted it. */
         REVERTED
@@ -116,6 +119,11 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         return good().filter(Entry::byRevert).isPresent();
     }
 
+    /** Whether its last rollout has neither completed nor been stopped. */
+    public boolean endsUnfinished() {
+        return !sinceGood().isEmpty() && entries.getLast().state() != State.STOPPED;
+    }
+
     List<Entry> sinceGood() {
         return entries.subList(lastIndex(each -> each.state() == State.GOOD) + 1, entries.size());
     }
@@ -127,9 +135,11 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         return entries.stream().filter(isFix).toList();
     }
 
-    /** The fleet's name in a revision. */
+    /** The fleet's name in a revision that it has run. */
     public String nameIn(String revision) {
-        return last(each -> each.revision().equals(revision)).map(Entry::declaredAs).orElse(fleet);
+        return last(each -> each.wasGood() && each.revision().equals(revision))
+                .map(Entry::declaredAs)
+                .orElse(fleet);
     }
 
     /** What the fleet can be reverted to, the latest first. */
@@ -238,6 +248,24 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
     public FleetRevisions revertingFix(String active, Instant at) {
         Entry fix = new Entry(active, fleet, State.STOPPED, Optional.empty(), false, at);
         return pin.filter(Pin::isSuspended).isPresent() ? plus(entries, fix) : this;
+    }
+
+    /**
+     * After a merge of pinned fleets: the pin withholds another fleet's change as it does a
+     * reverted fix. The entry goes before the revert, which thus replaces it.
+     */
+    public FleetRevisions withholding(Pin.Reverted change, Instant at) {
+        List<Entry> next = new ArrayList<>(entries);
+        next.add(
+                Math.max(0, lastIndex(Entry::byRevert)),
+                new Entry(
+                        change.revision(),
+                        change.declaredAs(),
+                        State.STOPPED,
+                        Optional.empty(),
+                        false,
+                        at));
+        return new FleetRevisions(fleet, next, pin);
     }
 
     /** After the request for a revert, whatever becomes of its rollout. */

@@ -57,6 +57,8 @@ public interface RevisionStore {
     /** The agents of a fleet, by ID. */
     List<AgentId> members(String fleet);
 
+    boolean hasMembers(String fleet);
+
     /** The agents that have left the fleet and still have its configuration. */
     List<AgentId> formerMembers(String fleet);
 

@@ -138,6 +138,27 @@ class CarriedApprovalPgTest {
         assertThat(lab.offers()).containsOnlyOnce("gooder");
     }
 
+    @Test
+    void rolloutOfAnEmptiedFleetEndsAndItsChangeStillNeedsTheApproval() {
+        lab.start(RevertLab.APPROVAL + "joining: waves\n");
+        lab.commit("r2", "new");
+        lab.apply();
+        assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
+
+        lab.select("{matchAttributes: {host.name: host-9}}");
+        lab.commit("r3", "new");
+        assertThat(lab.fleet().rollouts().live()).isEmpty();
+
+        lab.select("{}");
+        lab.commit("r4", "new");
+        lab.enroll(3);
+        lab.apply();
+        assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
+        assertThat(lab.offers()).filteredOn("good"::equals).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(lab.fleet().fleetContext().revisions().store().read().of("f").good())
+                .hasValueSatisfying(good -> assertThat(good.revision()).isEqualTo("r1"));
+    }
+
     private void awaitApproval(String more) {
         lab.start(RevertLab.APPROVAL + more);
         lab.commit("r2", "new");

@@ -394,6 +394,44 @@ class RevertedChangePgTest {
         assertThat(plan.pins()).extracting(each -> each.pin().declaredAs()).containsExactly("f");
     }
 
+    @ParameterizedTest
+    @CsvSource({"good, bad", "bad, good"})
+    void mergedFleetStaysPinnedUntilBothRevertedChangesAreFixed(String mark, String host) {
+        lab.start(RevertLab.WAVES);
+        for (String each : List.of("good", "bad")) {
+            lab.commit(
+                    "r-" + each,
+                    lab.repository(each, "endpoint: good")
+                            .blueprint(
+                                    "c",
+                                    TestRepository.MINIMAL_CONFIG
+                                            + "extensions: {pprof: {save_to_file: \"<good>[[ index .agent.attributes `host.name` ]]\", endpoint: %s}}\n"
+                                                    .formatted(each))
+                            .object(
+                                    "Fleet",
+                                    "g",
+                                    "blueprint: c\npriority: 1\nselector: {matchAttributes: {host.name: host-2}}"));
+            lab.finish();
+        }
+        for (String name : List.of("f", "g")) {
+            lab.rename(name);
+            lab.revert("", true);
+            lab.apply();
+        }
+        lab.rename("merged");
+        lab.commit("merge", "bad", "endpoint: bad");
+        lab.finish();
+
+        lab.commit("one-fix", mark, "endpoint: " + host);
+        assertThat(lab.pin()).isPresent();
+        assertThat(fleet.rollouts().live()).isEmpty();
+
+        lab.commit("both-fixes", "fixed", "endpoint: fixed");
+        lab.finish();
+        assertThat(lab.pin()).isEmpty();
+        assertThat(lab.offers()).containsOnly("fixed");
+    }
+
     @Test
     void agentThatARenameMovesIntoThePinnedFleetDoesNotGetTheChange() {
         lab.start(RevertLab.WAVES);

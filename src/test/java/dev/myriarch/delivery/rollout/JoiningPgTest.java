@@ -344,9 +344,8 @@ class JoiningPgTest {
 
         assertThat(plan.fleets()).isNotEmpty().allMatch(each -> each.atOnce() == 0);
         assertThat(offers(0, 1, 2)).filteredOn(offer -> offer.startsWith("other")).hasSize(1);
-        if (hasExisted) {
-            act(left, OperatorAction.ABORT);
-        }
+        assertThat(fleet.rollouts().find(left).orElseThrow().state().status())
+                .isEqualTo(RolloutStatus.SUPERSEDED);
         commit("r4", moved);
         assertThat(offers(0, 1, 2)).filteredOn(offer -> offer.startsWith("other")).hasSize(1);
         finish();

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.decision.AgentView;
@@ -186,21 +187,30 @@ public final class RolloutRunner {
                             nextId(),
                             stores.stopped().among(current, fleet, assigned(candidates)));
             Decision plan =
-                    goal.isPresent()
-                            ? gated(
-                                    current,
-                                    declared.orElseThrow(),
-                                    view,
-                                    withCanaries(
-                                            view,
-                                            each -> RolloutPlanner.plan(each, clock.instant())))
-                            : RolloutPlanner.planDeleted(view, clock.instant());
+                    declared.map(found -> planOf(current, found, view))
+                            .orElseGet(() -> RolloutPlanner.planDeleted(view, clock.instant()));
             if (inParts(plan).stream().allMatch(part -> write(part, GITOPS))) {
                 goal.ifPresent(found -> catchUp(current, fleet, found));
                 return;
             }
         }
         throw lost("the rollout of fleet " + fleet);
+    }
+
+    private Decision planOf(Snapshot current, Fleet fleet, FleetView view) {
+        // A running rollout ends by itself, and a paused one keeps its failure for the operator.
+        boolean awaitsApproval =
+                view.live()
+                        .filter(live ->
+                                live.rollout().state().status() == RolloutStatus.WAITING_APPROVAL)
+                        .isPresent();
+        return awaitsApproval && !stores.revisions().store().hasMembers(fleet.name())
+                ? RolloutPlanner.planEmptied(view, clock.instant())
+                : gated(
+                        current,
+                        fleet,
+                        view,
+                        withCanaries(view, each -> RolloutPlanner.plan(each, clock.instant())));
     }
 
     /** The next pass repeats an offer that has lost a race. */

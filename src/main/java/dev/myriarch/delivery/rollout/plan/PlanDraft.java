@@ -92,8 +92,8 @@ final class PlanDraft {
         return new Decision(changes, effects, Optional.empty(), reason);
     }
 
-    Decision planDeleted() {
-        view.live().ifPresent(live -> supersede(live, "the fleet was deleted or renamed in Git"));
+    Decision planEnd(String why) {
+        view.live().ifPresent(live -> supersede(live, why));
         record(Optional.empty());
         return new Decision(changes, effects, Optional.empty(), reason);
     }

@@ -32,6 +32,13 @@ public final class RolloutPlanner {
 
     /** Ends the live rollout of a fleet that Git has deleted or renamed, whatever its status. */
     public static Decision planDeleted(FleetView view, Instant now) {
-        return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS)).planDeleted();
+        return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS))
+                .planEnd("the fleet was deleted or renamed in Git");
+    }
+
+    /** Ends the live rollout of a fleet that all agents have left. */
+    public static Decision planEmptied(FleetView view, Instant now) {
+        return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS))
+                .planEnd("the fleet has no agents any more");
     }
 }

@@ -86,6 +86,8 @@ public final class RevisionStorePg implements RevisionStore {
 
     private static final String MEMBERS = "SELECT id FROM agents WHERE fleet_name = ? ORDER BY id";
 
+    private static final String ANY_MEMBER = "SELECT id FROM agents WHERE fleet_name = ? LIMIT 1";
+
     private static final String FORMER_MEMBERS =
             "SELECT id FROM agents WHERE desired_fleet = ? AND fleet_name IS DISTINCT FROM desired_fleet";
 
@@ -188,6 +190,11 @@ public final class RevisionStorePg implements RevisionStore {
     @Override
     public List<AgentId> members(String fleet) {
         return agents(MEMBERS, fleet);
+    }
+
+    @Override
+    public boolean hasMembers(String fleet) {
+        return !agents(ANY_MEMBER, fleet).isEmpty();
     }
 
     @Override

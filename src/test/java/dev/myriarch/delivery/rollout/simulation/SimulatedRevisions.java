@@ -243,6 +243,11 @@ final class SimulatedRevisions implements RevisionStore {
     }
 
     @Override
+    public boolean hasMembers(String fleet) {
+        return !members(fleet).isEmpty();
+    }
+
+    @Override
     public List<AgentId> formerMembers(String fleet) {
         return world.store().agents().values().stream()
                 .filter(row ->
