@@ -141,9 +141,9 @@ jvm_flags() {
   echo "-XX:+UseSerialGC -Xmx256m -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED"
 }
 
-# Flags of myrctl's JVM. C1 only: a run ends before C2's work pays off.
+# Flags of myrctl's JVM. C1 only: a run ends before C2's work pays off. The larger maximum heap is for an import at its limits.
 myrctl_flags() {
-  echo "$(jvm_flags) -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dpicocli.disable.closures=true"
+  echo "$(jvm_flags) -Xmx1g -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dpicocli.disable.closures=true"
 }
 
 # Leaves the security providers $2... to the Java below folder $1. For one that it lists but lacks, it would search
