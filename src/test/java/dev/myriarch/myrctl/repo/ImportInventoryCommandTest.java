@@ -48,6 +48,21 @@ final class ImportInventoryCommandTest {
     }
 
     @Test
+    void readsASpreadsheetsDecimalAsAnIntegerOnlyIfItIsOne() throws IOException {
+        repository();
+        for (String cell : new String[] {"40.5", "1.000"}) {
+            CommandRun.write(directory, "a.csv", "host,memoryPercent\nweb-1," + cell + "\n");
+            assertThat(run(2, "import inventory a.csv").err()).contains("must be of type int");
+        }
+        CommandRun.write(directory, "a.csv", "host,memoryPercent\nweb-1,40.0\n");
+
+        run(0, "import inventory a.csv");
+
+        assertThat(Files.readString(directory.resolve("gitops/inventory/a.yaml")))
+                .contains("{memoryPercent: 40}");
+    }
+
+    @Test
     void writesNothingWhenABlueprintRejectsAValue() {
         repository();
         CommandRun.write(directory, "a.csv", "host,site,memoryPercent\nweb-1,x,25%\n");

@@ -49,11 +49,12 @@ public final class ParameterCheck {
         return ParameterRules.problem(parameter, value);
     }
 
-    /**
-     * The value that a text stands for, as with {@code fromAttribute}; empty if the type differs.
-     */
+    /** The value that a cell of an imported host list stands for; empty if the type differs. */
     public static Optional<Value> convert(BlueprintParameter parameter, String text) {
-        return ParameterRules.convert(parameter.type(), text);
+        // Spreadsheets export 40 as 40.0. With three zeros, the dot may separate thousands.
+        boolean isInt = parameter.type() == BlueprintParameter.Type.INT;
+        return ParameterRules.convert(
+                parameter.type(), isInt ? text.replaceFirst("\\.00?$", "") : text);
     }
 
     /** Values that a fleet gives: unknown names, and values that the declarations refuse. */
