@@ -101,6 +101,20 @@ sealed interface CommentedNode {
             return new Group(kept);
         }
 
+        /** Sets the value at a path, and creates the maps that lead to it. */
+        Group with(List<String> path, CommentedNode part) {
+            Map<String, Noted> all = new LinkedHashMap<>(entries);
+            Noted before = all.getOrDefault(path.getFirst(), Noted.of(EMPTY));
+            Group inner = before.part() instanceof Group group ? group : EMPTY;
+            all.put(
+                    path.getFirst(),
+                    before.with(
+                            path.size() == 1
+                                    ? part
+                                    : inner.with(path.subList(1, path.size()), part)));
+            return new Group(all);
+        }
+
         Group withoutAbout() {
             Map<String, Noted> others = new LinkedHashMap<>(entries);
             entries.entrySet().stream()
@@ -164,6 +178,18 @@ sealed interface CommentedNode {
         Value value() {
             return part.toValue();
         }
+    }
+
+    /** A node without comments. */
+    static CommentedNode of(Value value) {
+        if (value instanceof Value.Mapping(var entries)) {
+            Map<String, Noted> parts = new LinkedHashMap<>();
+            entries.forEach((key, each) -> parts.put(key, Noted.of(of(each))));
+            return new Group(parts);
+        }
+        return value instanceof Value.Sequence(var elements)
+                ? new Items(false, elements.stream().map(each -> Noted.of(of(each))).toList())
+                : new Leaf(value);
     }
 
     /** The value without its comments. */

@@ -194,7 +194,7 @@ final class SharedBlueprint {
         int more = sources.size() - MAX_FILES_NAMED;
         return sources.stream()
                         .limit(MAX_FILES_NAMED)
-                        .map(each -> each.file().replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?"))
+                        .map(each -> each.relativeFile().replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?"))
                         .collect(Collectors.joining(", "))
                 + (more > 0 ? " and %d more".formatted(more) : "");
     }

@@ -7,37 +7,91 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * An existing collector configuration.
  *
- * @param file as messages name it
  * @param name of its fleet, or in a directory import of its host or workload
- * @param isWorkload whether it was unwrapped from a Kubernetes object or Helm values
  * @param about the comment at its beginning
  * @param configuration with references in place of {@code secrets}
  * @param original what the collector runs today, secrets included
  * @param notes what the user has to know about this import
+ * @param differences how the collector that runs today differs, or may differ, from {@code
+ *     original}
  */
 public record Source(
-        String file,
+        Origin origin,
         String name,
-        boolean isWorkload,
         List<String> about,
         CommentedNode.Group configuration,
         Value.Mapping original,
         List<ExtractedSecret> secrets,
-        List<String> notes) {
+        List<String> notes,
+        List<String> differences) {
     private static final double SIMILAR = 0.4;
+
+    /**
+     * @param file as messages name it
+     * @param relativeFile as the repository names it, without directories outside of the import
+     * @param object the name of its Kubernetes object, or empty
+     * @param isWorkload whether it was unwrapped from a Kubernetes object or Helm values
+     */
+    public record Origin(String file, String relativeFile, String object, boolean isWorkload) {
+        private String withObject(String path) {
+            return object.isEmpty() ? path : "%s (%s)".formatted(path, object);
+        }
+    }
 
     public Source {
         about = List.copyOf(about);
         secrets = List.copyOf(secrets);
         notes = List.copyOf(notes);
+        differences = List.copyOf(differences);
     }
 
     public Source named(String other) {
-        return new Source(file, other, isWorkload, about, configuration, original, secrets, notes);
+        return with(origin, other, differences);
+    }
+
+    public Source withRelativeFile(String path) {
+        Origin other = new Origin(origin.file, path, origin.object, origin.isWorkload);
+        return with(other, name, differences);
+    }
+
+    public Source withDifferences(List<String> more) {
+        return with(origin, name, Stream.concat(differences.stream(), more.stream()).toList());
+    }
+
+    private Source with(Origin from, String called, List<String> all) {
+        return new Source(from, called, about, configuration, original, secrets, notes, all);
+    }
+
+    /** The file and the object, as messages name them. */
+    public String file() {
+        return origin.withObject(origin.file);
+    }
+
+    String relativeFile() {
+        return origin.withObject(origin.relativeFile);
+    }
+
+    public boolean isWorkload() {
+        return origin.isWorkload;
+    }
+
+    /** The number of its maps, lists and scalars, which determines the memory that it takes. */
+    public int valueCount() {
+        return count(original);
+    }
+
+    private static int count(Value value) {
+        return 1
+                + Stream.concat(
+                                value.entriesOrEmpty().values().stream(),
+                                value.elementsOrEmpty().stream())
+                        .mapToInt(Source::count)
+                        .sum();
     }
 
     /** Equal for configurations with the same components, connected in the same way. */
@@ -83,6 +137,6 @@ public record Source(
 
     @Override
     public String toString() {
-        return file;
+        return file();
     }
 }

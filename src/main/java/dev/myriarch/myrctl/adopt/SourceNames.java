@@ -4,16 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** What configurations and their blueprints are called, by the names of their files. */
 public final class SourceNames {
     /** File names that say nothing; then the folder does. */
-    private static final Set<String> GENERAL =
+    static final Set<String> GENERAL =
             Set.of(
                     "config",
                     "collector",
@@ -24,10 +22,6 @@ public final class SourceNames {
                     "collector-config",
                     "agent-config",
                     "relay");
-
-    /** Directories above a configuration that was copied with its path. */
-    private static final Set<String> SYSTEM =
-            Set.of("etc", "opt", "usr", "local", "conf", "otel", "otelcol-contrib", "values");
 
     private SourceNames() {}
 
@@ -48,38 +42,6 @@ public final class SourceNames {
             names.add(unique(name, taken));
         }
         return names;
-    }
-
-    /**
-     * The host of each file, spelled as in its path: the last part that no other file has and that
-     * is no general name, as in {@code web-1.yaml} and {@code web-1/etc/otelcol/config.yaml}.
-     *
-     * @param files beginning with the name of the imported directory
-     * @return empty for a file that no part of its path tells apart from the others
-     */
-    public static List<Optional<String>> hosts(List<Path> files) {
-        List<List<String>> paths = files.stream().map(SourceNames::partsFromEnd).toList();
-        Map<String, Integer> uses = new HashMap<>();
-        paths.forEach(
-                parts -> Set.copyOf(parts).forEach(each -> uses.merge(each, 1, Integer::sum)));
-        List<Optional<String>> hosts = new ArrayList<>();
-        for (List<String> parts : paths) {
-            List<String> own =
-                    parts.stream().filter(each -> uses.getOrDefault(each, 0) == 1).toList();
-            hosts.add(
-                    own.stream()
-                            .filter(each -> !GENERAL.contains(each) && !SYSTEM.contains(each))
-                            .findFirst()
-                            .or(() -> own.stream().findFirst()));
-        }
-        return hosts;
-    }
-
-    private static List<String> partsFromEnd(Path file) {
-        List<String> parts = new ArrayList<>();
-        file.forEach(each -> parts.addFirst(each.toString()));
-        parts.set(0, parts.getFirst().replaceFirst("(?i)\\.(ya?ml|json)$", ""));
-        return parts;
     }
 
     private static String folder(Path file) {

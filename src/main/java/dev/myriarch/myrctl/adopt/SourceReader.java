@@ -7,10 +7,12 @@ import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the collector configurations in a file: the file itself, or those inside of ConfigMaps,
@@ -20,42 +22,96 @@ public final class SourceReader {
     private static final Set<String> SECTIONS =
             Set.of("receivers", "processors", "exporters", "connectors", "extensions");
 
+    /** Aliases in embedded configurations can multiply the values of a small file. */
+    private static final int MAX_VALUES = YamlLimits.defaults().maximumNodes();
+
     private final String file;
     private final String text;
+    private final Workloads workloads;
     private final List<Source> found = new ArrayList<>();
     private final List<String> otherKinds = new ArrayList<>();
+    private int valueCount;
 
     /**
      * @param sources named after their Kubernetes objects; otherwise the name is empty
-     * @param otherKinds of the Kubernetes objects that hold no configuration
+     * @param reason why there are no sources
+     * @param isHelmValues whether the file looks like values of a collector's chart
      */
-    public record Result(List<Source> sources, List<String> otherKinds) {
-        /** Why there are no sources. */
-        public String reason() {
-            return otherKinds.isEmpty()
-                    ? "a collector configuration must be a single map of sections"
-                    : "no collector configuration in this "
-                            + otherKinds.stream().distinct().collect(Collectors.joining(", "));
-        }
-    }
+    public record Result(List<Source> sources, String reason, boolean isHelmValues) {}
 
-    private SourceReader(String file, String text) {
+    private SourceReader(String file, String text, List<YamlNode.MappingNode> documents) {
         this.file = file;
         this.text = text;
+        this.workloads =
+                new Workloads(
+                        documents.stream()
+                                .filter(each -> !kind(each).isEmpty())
+                                .<Value>map(YamlNode.MappingNode::toValue)
+                                .toList());
     }
 
     /**
      * @throws YamlException when it is no YAML, or holds a configuration that cannot be extracted
      */
     public static Result read(String file, byte[] content) {
-        List<YamlNode> documents = nonEmpty(YamlReader.read(content, YamlLimits.defaults()));
-        SourceReader reader = new SourceReader(file, YamlReader.text(content));
-        for (YamlNode document : documents) {
-            if (document instanceof YamlNode.MappingNode map) {
-                reader.readDocument(map, documents.size() == 1);
-            }
+        List<YamlNode> all = nonEmpty(YamlReader.read(content, YamlLimits.defaults()));
+        List<YamlNode.MappingNode> documents = all.stream().flatMap(SourceReader::items).toList();
+        SourceReader reader = new SourceReader(file, YamlReader.text(content), documents);
+        documents.forEach(each -> reader.readDocument(each, all.equals(List.of(each))));
+        boolean isHelmValues = values(all).filter(HelmValues::isRecognized).isPresent();
+        return new Result(reader.found, reader.reason(isHelmValues), isHelmValues);
+    }
+
+    /**
+     * Whether the file is one for {@code helm template}.
+     *
+     * @param isRequired whether the user named the file; then it can be for any chart
+     * @throws YamlException when it is no YAML
+     */
+    public static boolean isHelmValues(byte[] content, boolean isRequired) {
+        return values(nonEmpty(YamlReader.read(content, YamlLimits.defaults())))
+                .filter(each -> isRequired || HelmValues.isRecognized(each))
+                .isPresent();
+    }
+
+    /** The only document, if it is neither a configuration nor a Kubernetes object. */
+    private static Optional<YamlNode.MappingNode> values(List<YamlNode> documents) {
+        return documents.size() == 1
+                        && documents.getFirst() instanceof YamlNode.MappingNode map
+                        && kind(map).isEmpty()
+                        && !isConfiguration(map)
+                ? Optional.of(map)
+                : Optional.empty();
+    }
+
+    private String reason(boolean isHelmValues) {
+        if (isHelmValues) {
+            return "these are Helm values, and the chart has the configuration; "
+                    + HelmValues.advice(file);
         }
-        return new Result(reader.found, reader.otherKinds);
+        return otherKinds.isEmpty()
+                ? "a collector configuration must be a single map of sections"
+                : "no collector configuration in this "
+                        + otherKinds.stream().distinct().collect(Collectors.joining(", "));
+    }
+
+    private static String kind(YamlNode.MappingNode document) {
+        return document.get("kind").orElse(null) instanceof YamlNode.ScalarNode scalar
+                        && scalar.value() instanceof Value.Text(String kind)
+                ? kind
+                : "";
+    }
+
+    /** The document, followed by its items if it is a Kubernetes list. */
+    private static Stream<YamlNode.MappingNode> items(YamlNode document) {
+        if (!(document instanceof YamlNode.MappingNode map)) {
+            return Stream.empty();
+        }
+        return kind(map).endsWith("List")
+                        && map.get("items").orElse(null) instanceof YamlNode.SequenceNode items
+                ? Stream.concat(
+                        Stream.of(map), items.elements().stream().flatMap(SourceReader::items))
+                : Stream.of(map);
     }
 
     private static List<YamlNode> nonEmpty(List<YamlNode> documents) {
@@ -65,18 +121,18 @@ public final class SourceReader {
     }
 
     private void readDocument(YamlNode.MappingNode document, boolean isOnly) {
-        if (document.toValue().at("kind") instanceof Value.Text(String kind)) {
-            readObject(kind, document);
+        if (!kind(document).isEmpty()) {
+            readObject(kind(document), document);
         } else if (isConfiguration(document)) {
             if (!isOnly) {
                 throw new YamlException(
                         "the file has several YAML documents; put each configuration in its own file",
                         document.position());
             }
-            add("", false, group(document, text), List.of());
+            add("", false, Unwrapped.of(group(document, text), List.of()));
         } else {
-            HelmValues.find(document)
-                    .ifPresent(values -> add("", true, values.configuration(text), values.notes()));
+            HelmValues.find(document, file)
+                    .ifPresent(values -> add("", true, values.unwrap(text, file)));
         }
     }
 
@@ -90,26 +146,19 @@ public final class SourceReader {
     }
 
     private void readObject(String kind, YamlNode.MappingNode object) {
+        Value value = object.toValue();
         String name =
-                object.toValue().at("metadata").at("name") instanceof Value.Text(String given)
-                        ? given
-                        : kind;
+                value.at("metadata").at("name") instanceof Value.Text(String given) ? given : kind;
         int before = found.size();
-        if (kind.endsWith("List")
-                && object.get("items").orElse(null) instanceof YamlNode.SequenceNode items) {
-            for (YamlNode item : items.elements()) {
-                if (item instanceof YamlNode.MappingNode map) {
-                    readDocument(map, false);
-                }
-            }
-        } else if (kind.equals("ConfigMap")) {
+        if (kind.equals("ConfigMap")) {
             child(object, "data").map(YamlNode.MappingNode::entries).stream()
                     .flatMap(List::stream)
-                    .forEach(entry -> readEmbedded(name, entry.value()));
+                    .flatMap(entry -> embedded(entry.value()))
+                    .forEach(each -> add(name, true, Unwrapped.of(each, workloads.running(value))));
         } else if (kind.equals("OpenTelemetryCollector")) {
             child(object, "spec")
                     .flatMap(spec -> spec.get("config"))
-                    .ifPresent(config -> readEmbedded(name, config));
+                    .ifPresent(config -> readResource(name, value, config));
         }
         if (found.size() == before) {
             otherKinds.add(kind);
@@ -122,18 +171,27 @@ public final class SourceReader {
                 .map(YamlNode.MappingNode.class::cast);
     }
 
-    private void readEmbedded(String name, YamlNode node) {
-        if (node instanceof YamlNode.MappingNode map && isConfiguration(map)) {
-            add(name, true, group(map, text), List.of());
-        } else if (node instanceof YamlNode.ScalarNode scalar
+    private void readResource(String name, Value resource, YamlNode config) {
+        List<String> booleans = Yaml11Booleans.differences(config);
+        embedded(config)
+                .forEach(
+                        each -> add(name, true, OperatorResource.unwrap(resource, each, booleans)));
+    }
+
+    private Stream<CommentedNode.Group> embedded(YamlNode node) {
+        if (node instanceof YamlNode.ScalarNode scalar
                 && scalar.text().contains("pipelines")
                 && scalar.text().contains("exporters")) {
-            for (YamlNode document : parseEmbedded(scalar)) {
-                if (document instanceof YamlNode.MappingNode map && isConfiguration(map)) {
-                    add(name, true, group(map, scalar.text()), List.of());
-                }
-            }
+            return parseEmbedded(scalar).stream()
+                    .flatMap(each -> configuration(each, scalar.text()));
         }
+        return configuration(node, text);
+    }
+
+    private static Stream<CommentedNode.Group> configuration(YamlNode node, String text) {
+        return node instanceof YamlNode.MappingNode map && isConfiguration(map)
+                ? Stream.of(group(map, text))
+                : Stream.empty();
     }
 
     private static List<YamlNode> parseEmbedded(YamlNode.ScalarNode scalar) {
@@ -149,9 +207,11 @@ public final class SourceReader {
         return (CommentedNode.Group) PartReader.read(map, text);
     }
 
-    private void add(
-            String name, boolean isWorkload, CommentedNode.Group read, List<String> known) {
-        List<String> notes = new ArrayList<>(known);
+    private void add(String name, boolean isWorkload, Unwrapped unwrapped) {
+        CommentedNode.Group read = unwrapped.configuration();
+        Set<String> notes = new LinkedHashSet<>(unwrapped.notes());
+        Set<String> differences = new LinkedHashSet<>(unwrapped.differences());
+        unwrapped.pods().forEach(each -> differences.addAll(each.differences()));
         CommentedNode.Group unfolded = read.withoutAbout().unfolded();
         CommentedNode.Group managed = withoutOpampExtension(unfolded);
         if (!managed.equals(unfolded)) {
@@ -159,16 +219,26 @@ public final class SourceReader {
         }
         SecretExtractor.Result extracted = SecretExtractor.extract(managed, read.about());
         notes.addAll(extracted.notes());
-        found.add(
+        Value.Mapping original = (Value.Mapping) managed.toValue();
+        notes.addAll(HostRequirements.notes(original, unwrapped.pods()));
+        Source source =
                 new Source(
-                        name.isEmpty() ? file : "%s (%s)".formatted(file, name),
+                        new Source.Origin(file, file, name, isWorkload),
                         name,
-                        isWorkload,
                         extracted.about(),
                         extracted.configuration(),
-                        (Value.Mapping) managed.toValue(),
+                        original,
                         extracted.secrets(),
-                        notes));
+                        List.copyOf(notes),
+                        List.copyOf(differences));
+        valueCount += source.valueCount();
+        if (valueCount > MAX_VALUES) {
+            throw new YamlException(
+                    "the configurations in this file have more than %d values; split the file"
+                            .formatted(MAX_VALUES),
+                    new Position(1, 1));
+        }
+        found.add(source);
     }
 
     /** A read-only collector has it, and it would replace the connection to the supervisor. */

@@ -29,6 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,10 +41,11 @@ import picocli.CommandLine.Parameters;
                     + " agents. In a directory, with one file for each host, configurations of"
                     + " the same shape become one fleet with an inventory. A list of files gives"
                     + " one fleet each. Unwraps ConfigMaps, OpenTelemetryCollector resources and"
-                    + " Helm values, and replaces secrets by environment variables.",
+                    + " Helm values, applies the Operator's defaults, and replaces secrets by"
+                    + " environment variables.",
             "Then validates the result, renders it for each file and compares it with the"
-                    + " original. The fleets also enable selfTelemetry. Never overwrites.",
-            "Exit codes: 0 all match their originals, 1 some do not, the result is not valid or"
+                    + " original. Lists the variables that it needs. The fleets also enable selfTelemetry. Never overwrites.",
+            "Exit codes: 0 all match their originals, 1 some differ or may differ, the result is not valid or"
                     + " a file already exists, 2 usage or other error."
         },
         mixinStandardHelpOptions = true,
@@ -87,6 +89,8 @@ public final class ImportCommand implements Callable<Integer> {
             description = "New directory for the replaced secrets, one HOST.env for each host.")
     private @Nullable Path secretsFolder;
 
+    @Mixin private HelmOptions helm = new HelmOptions();
+
     public ImportCommand(CliContext cli) {
         this.cli = cli;
     }
@@ -96,7 +100,7 @@ public final class ImportCommand implements Callable<Integer> {
         boolean areHosts = paths.stream().anyMatch(path -> Files.isDirectory(cli.resolve(path)));
         Optional<SecretFiles> secretFiles =
                 Optional.ofNullable(secretsFolder).map(each -> SecretFiles.in(cli, each, folder));
-        List<Source> sources = ImportSources.read(cli, paths, areHosts, folder);
+        List<Source> sources = ImportSources.read(cli, paths, areHosts, folder, helm.chart(cli));
         List<RepositoryFile> existing =
                 Files.exists(cli.resolve(folder))
                         ? RepositoryFiles.read(cli, folder).files()

@@ -8,7 +8,7 @@ import dev.myriarch.myrctl.adopt.ExtractedSecret;
 import dev.myriarch.myrctl.adopt.Source;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.report.Report;
-import dev.myriarch.myrctl.report.ReportFormat;
+import dev.myriarch.myrctl.report.TextReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,22 +31,31 @@ final class ImportReport {
     /** Runs the proof for every configuration, and returns how many failed it. */
     int prove(Snapshot snapshot) {
         List<String> failures = new ArrayList<>();
+        int failed = 0;
         for (Adoption.Member member : members) {
-            Optional<String> problem = EquivalenceProof.problem(snapshot, member);
             String file = member.source().file();
-            if (problem.isPresent()) {
-                failures.add(file + ": " + problem.get());
-            } else {
+            List<String> problems = problems(snapshot, member);
+            if (problems.isEmpty()) {
                 print(
                         "%s: fleet %s renders the same configuration%s, plus self-telemetry"
                                 .formatted(file, member.fleet(), agent(member.source())));
+            } else {
+                failed++;
+                problems.forEach(each -> failures.add(file + ": " + each));
             }
         }
         failures.forEach(this::print);
         print(
                 "self-telemetry adds a metric reader and a log exporter under service.telemetry, which"
                         + " report to the server; delete selfTelemetry from a fleet to get exactly the original");
-        return failures.size();
+        return failed;
+    }
+
+    private static List<String> problems(Snapshot snapshot, Adoption.Member member) {
+        List<String> problems = new ArrayList<>();
+        EquivalenceProof.problem(snapshot, member).ifPresent(problems::add);
+        member.source().differences().forEach(each -> problems.add("not the same: " + each));
+        return problems;
     }
 
     private String agent(Source source) {
@@ -110,8 +119,9 @@ final class ImportReport {
 
     /** The errors and warnings of the validation, and the totals. */
     void summary(int failed, Report validation) {
+        cli.out().print(TextReport.issues(validation));
         if (!validation.issues().isEmpty()) {
-            cli.out().print(ReportFormat.TEXT.write(validation));
+            print(TextReport.EXPLAIN_HINT);
         }
         print(
                 "imported %s into %s: %s; validation: %s"

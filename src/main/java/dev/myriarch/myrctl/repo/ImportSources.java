@@ -1,6 +1,8 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.yaml.YamlException;
+import dev.myriarch.myrctl.adopt.HostPaths;
 import dev.myriarch.myrctl.adopt.Source;
 import dev.myriarch.myrctl.adopt.SourceNames;
 import dev.myriarch.myrctl.adopt.SourceReader;
@@ -25,15 +27,26 @@ final class ImportSources {
     private static final int MAX_MEBIBYTES = 16;
     private static final int MAX_DEPTH = 16;
 
+    /** A value takes the same memory however short it is, and aliases repeat values. */
+    private static final int MAX_VALUES = 1_500_000;
+
     private final CliContext cli;
     private final Path output;
+    private final List<Input> inputs = new ArrayList<>();
 
-    /** By the path of their file, which begins with the imported directory if there is one. */
+    /** By the key of their file. */
     private final Map<Path, List<Source>> read = new LinkedHashMap<>();
 
     private final List<String> problems = new ArrayList<>();
     private int entries;
     private long bytes;
+    private int values;
+
+    /**
+     * @param key the path of the file, which begins with the imported directory if there is one
+     * @param isRequired whether the user named the file
+     */
+    private record Input(Path file, Path key, RepositoryFile content, boolean isRequired) {}
 
     private ImportSources(CliContext cli, Path output) {
         this.cli = cli;
@@ -45,7 +58,12 @@ final class ImportSources {
      * @param output the directory of the objects, which is not searched
      * @throws CommandException with every file that cannot be read
      */
-    static List<Source> read(CliContext cli, List<Path> paths, boolean areHosts, Path output) {
+    static List<Source> read(
+            CliContext cli,
+            List<Path> paths,
+            boolean areHosts,
+            Path output,
+            Optional<HelmChart> chart) {
         ImportSources sources = new ImportSources(cli, output);
         for (Path path : paths) {
             Path absolute = cli.resolve(path).toAbsolutePath().normalize();
@@ -56,6 +74,8 @@ final class ImportSources {
                 sources.readFile(absolute, absolute, true);
             }
         }
+        sources.checkFileCount();
+        sources.inputs.forEach(each -> sources.parse(each, chart));
         List<Source> named = sources.named(areHosts);
         if (!sources.problems.isEmpty()) {
             throw CommandException.trouble(String.join("\n", sources.problems));
@@ -106,37 +126,84 @@ final class ImportSources {
 
     private static CommandException tooMuch() {
         return CommandException.trouble(
-                "an import takes up to %d configurations and %d MiB; import subdirectories separately"
-                        .formatted(MAX_FILES, MAX_MEBIBYTES));
+                "an import takes up to %d configurations, %d MiB and %d YAML values; import subdirectories separately"
+                        .formatted(MAX_FILES, MAX_MEBIBYTES, MAX_VALUES));
     }
 
+    /** No file is parsed before the size of all is known. */
     private void readFile(Path file, Path key, boolean isRequired) {
-        byte[] content;
+        RepositoryFile content;
         try {
             // Hosts with one configuration are often links to one file.
-            content = RepositoryFiles.single(cli, file.toRealPath()).content();
+            content = RepositoryFiles.single(cli, file.toRealPath());
         } catch (IOException e) {
             throw unreadable(file, e);
         }
-        bytes += content.length;
-        if (read.size() == MAX_FILES || bytes > (long) MAX_MEBIBYTES << 20) {
+        bytes += content.content().length;
+        if (bytes > (long) MAX_MEBIBYTES << 20) {
             throw tooMuch();
         }
-        String shown = cli.shown(file);
+        inputs.add(new Input(file, key, content, isRequired));
+    }
+
+    /** Other YAML files in the directory do not count. */
+    private void checkFileCount() {
+        if (inputs.size() > MAX_FILES
+                && inputs.stream()
+                                .flatMap(each -> RepositoryFiles.text(each.content()).stream())
+                                .filter(text -> text.contains("pipelines"))
+                                .count()
+                        > MAX_FILES) {
+            throw tooMuch();
+        }
+    }
+
+    private void parse(Input input, Optional<HelmChart> chart) {
+        String shown = cli.shown(input.file());
+        byte[] content = input.content().content();
         try {
+            if (chart.isPresent() && SourceReader.isHelmValues(content, input.isRequired())) {
+                add(input, chart.get().sources(shown, content));
+                return;
+            }
             SourceReader.Result result = SourceReader.read(shown, content);
             if (!result.sources().isEmpty()) {
-                if (read.put(key, result.sources()) != null) {
-                    problems.add(shown + ": another file of this import has the same name");
-                }
-            } else if (isRequired) {
+                add(input, result.sources());
+            } else if (input.isRequired()) {
                 problems.add(shown + ":1:1: " + result.reason());
             } else {
-                skip(file, "it holds no collector configuration");
+                skip(
+                        input.file(),
+                        result.isHelmValues()
+                                ? result.reason()
+                                : "it holds no collector configuration");
             }
         } catch (YamlException e) {
             problems.add("%s:%d:%d: %s".formatted(shown, e.line(), e.column(), e.getMessage()));
         }
+    }
+
+    private void add(Input input, List<Source> sources) {
+        values += sources.stream().mapToInt(Source::valueCount).sum();
+        if (read.size() == MAX_FILES || values > MAX_VALUES) {
+            throw tooMuch();
+        }
+        String relative = relativeFile(input);
+        List<Source> cited = sources.stream().map(each -> each.withRelativeFile(relative)).toList();
+        if (read.put(input.key(), cited) != null) {
+            problems.add(
+                    cli.shown(input.file()) + ": another file of this import has the same name");
+        }
+    }
+
+    /** The repository must not show where the files were on this machine. */
+    private String relativeFile(Input input) {
+        String shown = cli.shown(input.file());
+        if (!Path.of(shown).isAbsolute()) {
+            return shown;
+        }
+        Path relative = input.isRequired() ? input.file().getFileName() : input.key();
+        return String.valueOf(relative).replace('\\', '/');
     }
 
     private void skip(Path file, String reason) {
@@ -147,7 +214,7 @@ final class ImportSources {
         List<Path> files = List.copyOf(read.keySet());
         List<Optional<String>> names =
                 areHosts
-                        ? SourceNames.hosts(files)
+                        ? HostPaths.of(files)
                         : SourceNames.of(files).stream().map(Optional::of).toList();
         List<Source> named = new ArrayList<>();
         Set<String> taken = new HashSet<>();

@@ -4,14 +4,22 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.lib.base.Plural;
 
 /** A line for each issue, as compilers write them, then the sum. */
-final class TextReport {
+public final class TextReport {
+    public static final String EXPLAIN_HINT = "\"myrctl explain CODE\" says more about a code";
+
     private TextReport() {}
 
-    static String write(Report report) {
+    /** The lines of the issues, for a command that prints a sum of its own. */
+    public static String issues(Report report) {
         StringBuilder out = new StringBuilder();
         for (Issue issue : report.issues()) {
             out.append(line(report, issue)).append('\n');
         }
+        return out.toString();
+    }
+
+    static String write(Report report) {
+        StringBuilder out = new StringBuilder(issues(report));
         String folder = Report.clean(report.source().place(""));
         long samples =
                 report.cases().stream().filter(each -> each.group().equals("samples")).count();
@@ -33,7 +41,7 @@ final class TextReport {
                                     report.errors() == 0 && !report.passed()
                                             ? ", and --strict allows no warnings"
                                             : ""));
-            out.append("\"myrctl explain CODE\" says more about a code\n");
+            out.append(EXPLAIN_HINT).append('\n');
         }
         return out.toString();
     }

@@ -122,8 +122,8 @@ final class ImportDirectoryTest {
         assertThat(read("gitops/inventory/filelog.yaml")).contains("host.name: \"0042\"");
         assertThat(run.err().lines())
                 .containsExactly(
-                        "skipped hosts/Chart.yaml: it holds no collector configuration",
-                        "skipped hosts/prod/db.yaml.bak: not a .yaml, .yml or .json file");
+                        "skipped hosts/prod/db.yaml.bak: not a .yaml, .yml or .json file",
+                        "skipped hosts/Chart.yaml: it holds no collector configuration");
     }
 
     @Test
@@ -147,6 +147,50 @@ final class ImportDirectoryTest {
         write("hosts/web-1.yaml", configuration("web", 1).replace("batch:", "batch: {timeot: 1s}"));
 
         assertThat(run("import", "hosts").out()).contains("timeot", "0 errors, 1 warning");
+    }
+
+    @Test
+    void aRemarkIsPrintedWithoutASecondSum() {
+        write("hosts/web-1.yaml", configuration("web", 1));
+
+        assertThat(run("import", "hosts").out()).contains(": info ").doesNotContain("is valid");
+    }
+
+    @Test
+    void theVariablesAndFilesThatHostsNeedAreListedOnce() {
+        String references = "'${A}${env:B:-x}$${env:ESCAPED}${file:/etc/${env:C}}'";
+        write("hosts/web-1.yaml", configuration("web", 1).replace("\"01\"", references));
+        write("hosts/web-2.yaml", configuration("web", 2).replace("\"02\"", references));
+
+        assertThat(run("import", "hosts").out().lines())
+                .containsSequence(
+                        "hosts/web-1.yaml and 1 more: needs these variables: A, C",
+                        "hosts/web-1.yaml and 1 more: uses these variables if they are set: B",
+                        "hosts/web-1.yaml and 1 more: needs these files: /etc/${env:C}");
+    }
+
+    @Test
+    void theRepositoryHasNoPathOutsideOfTheImport() throws IOException {
+        write("hosts/web-1.yaml", configuration("web", 1));
+        Path work = Files.createDirectory(folder.resolve("work"));
+
+        CommandRun.in(work, "import", "../hosts", "--dir=a");
+        CommandRun.in(work, "import", "../hosts/web-1.yaml", "--dir=b");
+
+        assertThat(read("work/a/blueprints/web-1.yaml")).contains("from hosts/web-1.yaml.");
+        assertThat(read("work/b/blueprints/web-1.yaml")).contains("from web-1.yaml.");
+    }
+
+    @Test
+    void sizesAreCheckedBeforeAnyFileIsParsed() {
+        write("hosts/a.yaml", "name: parsing reports this file as skipped\n");
+        for (int number = 0; number < 5; number++) {
+            write("hosts/web-%d.yaml".formatted(number), "#".repeat(3_500_000));
+        }
+
+        assertThat(run("import", "hosts").transcript())
+                .contains("exit code 2", "up to 5000 configurations, 16 MiB")
+                .doesNotContain("skipped");
     }
 
     @Test
@@ -245,12 +289,12 @@ final class ImportDirectoryTest {
 
         CommandRun run = run("import", "k8s");
 
-        assertThat(run.exitCode()).as(run.transcript()).isZero();
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(1);
         assertThat(run.out())
                 .contains(
-                        "imported 7 configurations into 1 fleet",
+                        "imported 7 configurations into 1 fleet: 1 failed the comparison",
                         "k8s/chart.yaml (logs): fleet otlp renders the same configuration for the token label workload=chart-logs",
-                        "k8s/prod/values.yaml: the chart merges these Helm values");
+                        "k8s/prod/values.yaml: not the same: the chart merges these Helm values");
         assertThat(run("validate", "--strict").transcript()).startsWith("exit code 0");
         assertThat(read("gitops/inventory/otlp.yaml")).contains("labels.workload: prod");
     }

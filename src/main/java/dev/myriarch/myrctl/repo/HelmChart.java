@@ -1,0 +1,61 @@
+package dev.myriarch.myrctl.repo;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.Position;
+import dev.myriarch.lib.yaml.YamlException;
+import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.myrctl.adopt.Source;
+import dev.myriarch.myrctl.adopt.SourceReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the configurations that a chart makes of Helm values. */
+record HelmChart(
+        HelmProcess helm,
+        String chart,
+        Optional<String> version,
+        Optional<String> release,
+        Optional<String> namespace) {
+    /**
+     * @throws YamlException when the chart renders no configuration, or one that cannot be read
+     */
+    List<Source> sources(String file, byte[] values) {
+        List<Source> sources = render(file, values, "release-name", "default");
+        if (sources.isEmpty()) {
+            throw new YamlException(
+                    "the chart renders no collector configuration for these values; import the ConfigMap that its pods mount",
+                    new Position(1, 1));
+        }
+        // Other names show whether the result depends on the names that the user left out.
+        boolean isCertain =
+                (release.isPresent() && namespace.isPresent())
+                        || originals(sources)
+                                .equals(originals(render(file, values, "other", "other")));
+        List<String> differences =
+                isCertain
+                        ? List.of()
+                        : List.of(
+                                "the configuration depends on the name or namespace of the Helm release; pass --release-name and --namespace");
+        return sources.stream().map(each -> each.withDifferences(differences)).toList();
+    }
+
+    private static List<Value.Mapping> originals(List<Source> sources) {
+        return sources.stream().map(Source::original).toList();
+    }
+
+    private List<Source> render(
+            String file, byte[] values, String anyRelease, String anyNamespace) {
+        List<String> arguments = new ArrayList<>(List.of("template", "--values=-", "--skip-tests"));
+        arguments.add("--namespace=" + namespace.orElse(anyNamespace));
+        version.ifPresent(each -> arguments.add("--version=" + each));
+        arguments.addAll(List.of("--", release.orElse(anyRelease), chart));
+        byte[] manifests = helm.run(arguments, YamlReader.text(values), file);
+        try {
+            return SourceReader.read(file, manifests).sources();
+        } catch (YamlException e) {
+            throw new YamlException(
+                    "in the output of \"helm template\", " + e.located(), new Position(1, 1));
+        }
+    }
+}
