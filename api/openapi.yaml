@@ -6792,6 +6792,7 @@ components:
           items: {type: object, additionalProperties: true}
           description: Periods when no agent starts changing, even during a window
         rollbackFailedAgents: {type: boolean, description: Present if a failed agent gets its previous configuration at once}
+        oneAtATime: {type: boolean, description: Present if an agent restarts only while no other agent of its fleet does}
         joining: {type: string, description: 'Present, as `waves`, if joining agents and a fleet that was offline change in waves'}
         dataFlow: {type: object, additionalProperties: true, description: The limits of the data flow check; absent if all have their defaults}
     RolloutChangePage:

@@ -241,3 +241,9 @@ spec:
     connector: [forward]
     extension: [zpages]
   collectorVersion: 0.161.0
+---
+apiVersion: myriarch.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: gateways}
+spec:
+  oneAtATime: true

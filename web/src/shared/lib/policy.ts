@@ -60,13 +60,14 @@ export function policyFacts(policy: Rollout['policy']): PolicyFacts {
   const windows = (policy.maintenanceWindows ?? []) as MaintenanceWindow[];
   const freezes = (policy.freezes ?? []) as { name: string }[];
   const concurrent = Number(policy.maxConcurrent);
+  const concurrency = concurrent > 0 ? plural(concurrent, 'agent') : 'unlimited';
   return {
     path: text(policy.path),
     commit: text(policy.commit),
     windows,
     defaultZone: text(policy.defaultTimezone),
     facts: [
-      ['Concurrency', concurrent > 0 ? plural(concurrent, 'agent') : 'unlimited'],
+      ['Concurrency', policy.oneAtATime ? '1 agent, also in rollbacks' : concurrency],
       ['Bake time', duration(policy.healthWait)],
       ['Apply timeout', duration(policy.applyTimeout)],
       ['Offline agents', `skipped after ${duration(policy.offlineGracePeriod)}`],

@@ -128,6 +128,7 @@ public final class PolicyHandlers {
                 mappings(fields, "maintenanceWindows"),
                 mappings(fields, "freezes"),
                 fields.optionalFlag("rollbackFailedAgents"),
+                fields.optionalFlag("oneAtATime"),
                 fields.optionalText("joining"),
                 fields.optionalObject("dataFlow").map(PolicyHandlers::mapping));
     }

@@ -49,7 +49,8 @@ record MissedChanges(RolloutRunner.Stores stores) {
 
     private Map<AgentId, MissedTarget> find(Snapshot current, String fleet, FleetView.Goal goal) {
         FleetRevisions revisions = stores.revisions().before(current).of(fleet);
-        if (revisions.stopped().isEmpty()) {
+        // Outside a rollout, nothing keeps two agents from restarting together.
+        if (revisions.stopped().isEmpty() || goal.policy().gates().oneAtATime()) {
             return Map.of();
         }
         List<RolloutId> rollouts =

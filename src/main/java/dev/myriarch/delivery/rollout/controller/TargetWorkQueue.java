@@ -284,6 +284,12 @@ public final class TargetWorkQueue {
     private static Optional<Item> item(
             DecisionContext context, TargetView view, boolean awaitsAgent) {
         RolloutTarget target = view.target();
+        if (context.rollout().state().status() == RolloutStatus.ROLLING_BACK
+                && context.policy().gates().oneAtATime()
+                && RollbackRules.isDue(target)) {
+            return Optional.of(
+                    new Item(Stage.HELD, "", RollbackPass.awaitingTurn(context).until()));
+        }
         if (!target.state().status().isOpen()) {
             return Optional.empty();
         }

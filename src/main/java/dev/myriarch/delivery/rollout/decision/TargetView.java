@@ -13,19 +13,22 @@ import java.util.Optional;
  * @param busyElsewhereUntil the target has not started, and the fleet's rollout of the other kind
  *     is changing its agent until then at the latest
  * @param backlog what the start of the target would lose, by the agent's last report
+ * @param peerRestartsUntil another agent of the fleet is restarting until then at the latest; read
+ *     only for a policy with {@code oneAtATime}
  */
 public record TargetView(
         RolloutTarget target,
         Optional<AgentView> agent,
         Optional<Instant> busyElsewhereUntil,
-        Optional<Backlog> backlog) {
+        Optional<Backlog> backlog,
+        Optional<Instant> peerRestartsUntil) {
     public TargetView {
         Objects.requireNonNull(target, "target");
     }
 
     public TargetView(
             RolloutTarget target, Optional<AgentView> agent, Optional<Instant> busyElsewhereUntil) {
-        this(target, agent, busyElsewhereUntil, Optional.empty());
+        this(target, agent, busyElsewhereUntil, Optional.empty(), Optional.empty());
     }
 
     public TargetView(RolloutTarget target, Optional<AgentView> agent) {
@@ -33,11 +36,15 @@ public record TargetView(
     }
 
     public TargetView with(RolloutTarget next) {
-        return new TargetView(next, agent, busyElsewhereUntil, backlog);
+        return new TargetView(next, agent, busyElsewhereUntil, backlog, peerRestartsUntil);
     }
 
     public TargetView withBacklog(Optional<Backlog> found) {
-        return new TargetView(target, agent, busyElsewhereUntil, found);
+        return new TargetView(target, agent, busyElsewhereUntil, found, peerRestartsUntil);
+    }
+
+    public TargetView withPeerRestart(Optional<Instant> until) {
+        return new TargetView(target, agent, busyElsewhereUntil, backlog, until);
     }
 
     public boolean isBusyElsewhere(Instant now) {

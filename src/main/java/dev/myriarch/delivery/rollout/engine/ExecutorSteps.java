@@ -97,7 +97,9 @@ public final class ExecutorSteps {
                 RolloutTarget target = each.target();
                 Update update = next(target, isBack);
                 if (wanted.contains(update)
-                        && (isBack ? RollbackRules.isDue(target) : mayStart(draft, slots, each))) {
+                        && (isBack
+                                ? mayRollBack(draft, each, due)
+                                : mayStart(draft, slots, each))) {
                     due.add(update);
                     if (!target.hasSlot()) {
                         Observations seen =
@@ -135,6 +137,20 @@ public final class ExecutorSteps {
                         || (draft.status() == RolloutStatus.RUNNING
                                 && ForwardPass.failedWave(draft).isEmpty());
         return mayGoOn && !draft.context().surroundings().readOnly();
+    }
+
+    /**
+     * @param asked the updates that this decision has already
+     */
+    private static boolean mayRollBack(RolloutDraft draft, TargetView view, List<Update> asked) {
+        DecisionContext context = draft.context();
+        boolean hasTurn =
+                !context.policy().gates().oneAtATime()
+                        || asked.isEmpty()
+                        || view.target().hasSlot();
+        return RollbackRules.isDue(view.target())
+                && hasTurn
+                && !StartRules.awaitsPeer(context, view);
     }
 
     /** Takes a slot for it. */

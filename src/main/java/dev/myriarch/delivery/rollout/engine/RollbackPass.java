@@ -22,6 +22,7 @@ import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
 import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -71,10 +72,19 @@ public final class RollbackPass {
         List<Update> updates = new ArrayList<>();
         int open = unloaded.open();
         int lost = unloaded.lost();
-        for (TargetView each : view.targets()) {
+        boolean oneAtATime = view.policy().gates().oneAtATime();
+        boolean hasRestarted = false;
+        for (TargetView each : oneAtATime ? worstFirst(view.targets()) : view.targets()) {
             RolloutTarget target = each.target();
             if (RollbackRules.isDue(target)) {
-                target = startRollback(draft, each, updates);
+                boolean waits =
+                        (oneAtATime && hasRestarted)
+                                || StartRules.awaitsPeer(draft.context(), each);
+                int asked = updates.size();
+                target = startRollback(draft, each, waits, updates);
+                hasRestarted |=
+                        RollbackRules.isRollingBack(target)
+                                || (updates.size() > asked && !target.hasSlot());
             } else if (RollbackRules.isRollingBack(target)) {
                 target = watch(draft, each);
             }
@@ -91,6 +101,13 @@ public final class RollbackPass {
         return draft.decision();
     }
 
+    /** The agents that the change harms most get the first turns. */
+    private static List<TargetView> worstFirst(List<TargetView> targets) {
+        Comparator<TargetView> failedFirst =
+                Comparator.comparing(each -> each.target().state().status() != TargetStatus.FAILED);
+        return targets.stream().sorted(failedFirst).toList();
+    }
+
     private static void end(RolloutDraft draft, int lost) {
         if (lost == 0) {
             String text = "all agents were rolled back";
@@ -105,7 +122,7 @@ public final class RollbackPass {
 
     /** The target as it is then; the same one while it cannot be rolled back yet. */
     private static RolloutTarget startRollback(
-            RolloutDraft draft, TargetView view, List<Update> updates) {
+            RolloutDraft draft, TargetView view, boolean waits, List<Update> updates) {
         DecisionContext context = draft.context();
         RolloutTarget target = view.target();
         Becomes next =
@@ -123,6 +140,10 @@ public final class RollbackPass {
         if (context.surroundings().executorBusy()) {
             return target;
         }
+        if (waits) {
+            draft.wake(awaitingTurn(context).until());
+            return target;
+        }
         if (context.kind() == RolloutKind.VERSION) {
             target.observations()
                     .pausedUntil(context.now())
@@ -133,6 +154,11 @@ public final class RollbackPass {
         draft.offer(view.agent().orElseThrow(), target.refs().from());
         draft.wake(context.now().plus(context.policy().timing().applyTimeout()));
         return updated(draft, view, next);
+    }
+
+    /** The wait of a target that is due while another agent restarts. */
+    public static Hold awaitingTurn(DecisionContext context) {
+        return StartRules.untilPeerIsBack(context, context.rollout().state().updatedAt());
     }
 
     /** What becomes of a target that is sent back now. */

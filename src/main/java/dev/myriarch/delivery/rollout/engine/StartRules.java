@@ -66,6 +66,9 @@ final class StartRules {
         if (givesWay) {
             return new Hold(Code.OTHER_ROLLOUT, since, nextLook(context.now(), LOOK_SECONDS));
         }
+        if (awaitsPeer(context, view)) {
+            return untilPeerIsBack(context, since);
+        }
         Optional<Backlog> backlog = BacklogRules.holding(context.rollout(), view, context.now());
         if (backlog.isPresent()) {
             // A report is no news for a rollout, so it looks twice in each interval.
@@ -84,6 +87,21 @@ final class StartRules {
             return Hold.open(Code.CHECK, since);
         }
         return context.needsUpdater() ? updater(context, since, target, agent) : READY;
+    }
+
+    /**
+     * Whether {@code oneAtATime} keeps a target from restarting, forward or in a rollback. One that
+     * others wait for never waits itself, so there is no deadlock.
+     */
+    static boolean awaitsPeer(DecisionContext context, TargetView view) {
+        RolloutTarget target = view.target();
+        return view.peerRestartsUntil().filter(context.now()::isBefore).isPresent()
+                && !target.hasSlot()
+                && target.state().status() != TargetStatus.IN_PROGRESS;
+    }
+
+    static Hold untilPeerIsBack(DecisionContext context, Instant since) {
+        return new Hold(Code.CONCURRENCY, since, nextLook(context.now(), LOOK_SECONDS));
     }
 
     /** At fixed times: a wake-up time that moved with every tick would be written by every tick. */

@@ -75,6 +75,9 @@ final class TargetHolds {
         if (isBack && RollbackRules.isDue(target) && deferral.isPresent()) {
             return deferral.map(each -> Hold.open(each.code(), each.since()));
         }
+        if (isBack && RollbackRules.isDue(target) && StartRules.awaitsPeer(context, view)) {
+            return Optional.of(RollbackPass.awaitingTurn(context));
+        }
         Optional<Verdict> verdict =
                 switch (target.state().status()) {
                     case PENDING, WAITING_WINDOW -> Optional.of(waiting(context, slots, view));

@@ -38,6 +38,7 @@ final class WaitingTexts {
         boolean isOpen =
                 hold.until().equals(Verdict.NEVER)
                         || hold.code() == Code.MERGE
+                        || hold.code() == Code.CONCURRENCY
                         || hold.code() == Code.OTHER_ROLLOUT
                         || hold.code() == Code.BACKLOG;
         Optional<Instant> until = isOpen ? Optional.empty() : Optional.of(hold.until());
@@ -60,8 +61,10 @@ final class WaitingTexts {
             case FREEZE -> "changes are frozen: " + freeze(context, view);
             case OFFLINE -> "the agent is not connected";
             case CONCURRENCY ->
-                    "the policy allows %d agents to change at once"
-                            .formatted(policy.maxConcurrent());
+                    policy.gates().oneAtATime()
+                            ? "the policy restarts one agent of the fleet at a time"
+                            : "the policy allows %d agents to change at once"
+                                    .formatted(policy.maxConcurrent());
             case SITE_LIMIT ->
                     "the policy allows %d agents per site to change at once"
                             .formatted(policy.gates().siteLimit().map(SiteLimit::limit).orElse(0));

@@ -47,11 +47,13 @@ public final class RolloutViewsPg implements RolloutViews {
     private final Database database;
     private final RolloutStorePg rollouts;
     private final BacklogsPg backlogs;
+    private final PeerRestartsPg restarts;
 
     public RolloutViewsPg(Database database) {
         this.database = database;
         this.rollouts = new RolloutStorePg(database);
         this.backlogs = new BacklogsPg(database);
+        this.restarts = new PeerRestartsPg(database);
     }
 
     @Override
@@ -100,7 +102,7 @@ public final class RolloutViewsPg implements RolloutViews {
                                         .uuids(targets.stream().map(AgentId::uuid).toList())
                                         .uuid(view.rollout().id().uuid()),
                         row -> target(kind, row));
-        return view.with(backlogs.addTo(view.rollout(), found));
+        return restarts.addTo(view.with(backlogs.addTo(view.rollout(), found)));
     }
 
     @Override
@@ -283,8 +285,12 @@ public final class RolloutViewsPg implements RolloutViews {
                                                 .bool(needed.laterWaves())
                                                 .integer(rollout.state().currentWave()),
                                 row -> target(rollout.change().kind(), row));
-        return new RolloutView(
-                rollout, policy, backlogs.addTo(rollout, targets), replaced(rollout, around));
+        return restarts.addTo(
+                new RolloutView(
+                        rollout,
+                        policy,
+                        backlogs.addTo(rollout, targets),
+                        replaced(rollout, around)));
     }
 
     /** Only a rollout that is over can have been replaced. */

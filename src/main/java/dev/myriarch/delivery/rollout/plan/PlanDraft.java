@@ -135,7 +135,8 @@ final class PlanDraft {
     /**
      * The agents that need a rollout. An agent that merely missed its rollout is offered the change
      * here and is not returned, except as {@link OfflineFleet} says. One with a backlog needs a
-     * rollout, which shows the wait and lets an operator override it.
+     * rollout, which shows the wait and lets an operator override it. So does each one under {@code
+     * oneAtATime}, when it is back.
      */
     private List<Candidate> lacking(Optional<RolloutId> ended) {
         List<Candidate> lacking = new ArrayList<>();
@@ -152,6 +153,10 @@ final class PlanDraft {
                 case CATCH_UP -> {
                     if (OfflineFleet.missedUnprovenChange(view, candidate)) {
                         unproven.add(candidate);
+                    } else if (view.goal().orElseThrow().policy().gates().oneAtATime()) {
+                        if (candidate.agent().link().online()) {
+                            lacking.add(candidate);
+                        }
                     } else if (backlog(candidate).filter(each -> !each.isUnknown()).isPresent()) {
                         lacking.add(candidate);
                     } else if (BacklogRules.mayCatchUp(candidate.agent(), view.backlogs(), now)) {

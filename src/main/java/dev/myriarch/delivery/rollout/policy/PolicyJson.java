@@ -52,6 +52,9 @@ public final class PolicyJson {
         if (policy.gates().rollbackFailedAgents()) {
             entries.put("rollbackFailedAgents", Value.of(true));
         }
+        if (policy.gates().oneAtATime()) {
+            entries.put("oneAtATime", Value.of(true));
+        }
         if (policy.gates().joining() == Joining.WAVES) {
             entries.put("joining", Value.of("waves"));
         }
@@ -158,7 +161,8 @@ public final class PolicyJson {
                                 .map(PolicyJson::readDataFlow)
                                 .orElse(DataFlowRules.DEFAULT),
                         policy.optionalFlag("rollbackFailedAgents").orElse(false),
-                        policy.has("joining") ? Joining.WAVES : Joining.IMMEDIATE));
+                        policy.has("joining") ? Joining.WAVES : Joining.IMMEDIATE,
+                        policy.optionalFlag("oneAtATime").orElse(false)));
     }
 
     private static DataFlowRules readDataFlow(JsonObject rules) {

@@ -214,7 +214,8 @@ public record PolicySnapshot(
                         false,
                         // The configuration has run before, so offline agents need no second
                         // rollout.
-                        RolloutPolicy.Joining.IMMEDIATE));
+                        RolloutPolicy.Joining.IMMEDIATE,
+                        gates.oneAtATime()));
     }
 
     /** The keys that the selectors of the waves look at. */

@@ -193,6 +193,7 @@ public record RolloutPolicy(
      * @param differentPerson whether nobody may approve a change of their own
      * @param rollbackFailedAgents whether a failed agent of a configuration rollout is offered its
      *     previous configuration at once
+     * @param oneAtATime whether an agent restarts only while no other agent of its fleet does
      */
     public record Gates(
             boolean runningProof,
@@ -201,7 +202,8 @@ public record RolloutPolicy(
             boolean differentPerson,
             DataFlowRules dataFlow,
             boolean rollbackFailedAgents,
-            Joining joining) {
+            Joining joining,
+            boolean oneAtATime) {
         public static final Gates DEFAULT = new Gates(true, Optional.empty(), List.of(), false);
 
         public Gates {
@@ -221,7 +223,8 @@ public record RolloutPolicy(
                     differentPerson,
                     DataFlowRules.DEFAULT,
                     false,
-                    Joining.IMMEDIATE);
+                    Joining.IMMEDIATE,
+                    false);
         }
     }
 

@@ -35,7 +35,25 @@ final class GateDecoder {
                         ? dataFlow(spec.object("dataFlow"), issues)
                         : DataFlowRules.DEFAULT,
                 spec.flag("rollbackFailedAgents", false),
-                Joining.valueOf(spec.text("joining", "immediate").toUpperCase(Locale.ROOT)));
+                Joining.valueOf(spec.text("joining", "immediate").toUpperCase(Locale.ROOT)),
+                oneAtATime(spec, issues));
+    }
+
+    private static boolean oneAtATime(ObjectView spec, Issues issues) {
+        boolean isSet = spec.flag("oneAtATime", false);
+        if (isSet && spec.integer("maxConcurrent", 1) != 1) {
+            issues.error(
+                    IssueCode.POLICY_INVALID,
+                    spec.at("maxConcurrent"),
+                    "oneAtATime allows one agent; remove maxConcurrent");
+        }
+        if (isSet && spec.flag("rollbackFailedAgents", false)) {
+            issues.error(
+                    IssueCode.POLICY_INVALID,
+                    spec.at("rollbackFailedAgents"),
+                    "this restarts agents together if they fail together, which oneAtATime rules out; use onFailure: rollback");
+        }
+        return isSet;
     }
 
     private static DataFlowRules dataFlow(ObjectView view, Issues issues) {

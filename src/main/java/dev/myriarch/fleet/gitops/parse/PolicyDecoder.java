@@ -40,7 +40,7 @@ final class PolicyDecoder {
                 meta,
                 spec.text("displayName", meta.name()),
                 waves(spec, issues),
-                (int) spec.integer("maxConcurrent", 0),
+                spec.flag("oneAtATime", false) ? 1 : (int) spec.integer("maxConcurrent", 0),
                 new Timing(
                         spec.duration("healthWait").orElse(HEALTH_WAIT),
                         spec.duration("applyTimeout"),

@@ -157,6 +157,12 @@ final class PolicyFields {
                                     "Maximum agents changing at once; 0 means unlimited.")
                             .or(Value.of(0)),
                     optional(
+                                    "oneAtATime",
+                                    BOOL,
+                                    "Whether an agent restarts only while no other agent of its fleet does: also in rollbacks, across"
+                                            + " rollouts, and after it missed one. Implies maxConcurrent: 1 and excludes rollbackFailedAgents.")
+                            .or(NO),
+                    optional(
                             "maxConcurrentPer",
                             SITE_LIMIT,
                             "Concurrency per site; unlimited if omitted."),

@@ -143,7 +143,8 @@ class PolicySnapshotTest {
                                 true,
                                 new DataFlowRules(true, 2, 3, 40, false, false, 2.5, false, true),
                                 true,
-                                Joining.WAVES));
+                                Joining.WAVES,
+                                true));
         Value.Mapping stored = PolicyJson.write(policy);
         assertThat(PolicyJson.read(stored)).isEqualTo(policy);
         assertThat(stored.entries()).containsEntry("healthWait", Value.of("1.5s"));
@@ -200,7 +201,8 @@ class PolicySnapshotTest {
                         false,
                         rules,
                         rollbackFailedAgents,
-                        Joining.IMMEDIATE));
+                        Joining.IMMEDIATE,
+                        false));
     }
 
     private static List<WaveCheck> checks() {

@@ -138,7 +138,8 @@ final class RandomPolicies {
                         needsSecondPerson || chance.percent(30),
                         DataFlowRules.DEFAULT,
                         false,
-                        chance.oneOf(List.of(RolloutPolicy.Joining.values()))));
+                        chance.oneOf(List.of(RolloutPolicy.Joining.values())),
+                        false));
     }
 
     private static Selector site() {

@@ -1,0 +1,18 @@
+# How a change reaches gateways. All data passes through them, so the others run while one restarts.
+apiVersion: myriarch.dev/v1alpha1
+kind: RolloutPolicy
+metadata:
+  name: kubernetes-gateways
+spec:
+  displayName: One gateway at a time
+  waves:
+    - {name: canary, count: 1}
+    - {name: all, percent: 100}
+  # Unlike maxConcurrent, this also holds in rollbacks, and when a configuration and a version roll out together.
+  oneAtATime: true
+  healthWait: 2m
+  failureThreshold:
+    maxFailed: 1
+  onFailure: rollback
+  # A new gateway starts on the last good revision.
+  joining: waves
