@@ -2983,6 +2983,26 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/InstallCommands"}
         default: {$ref: "#/components/responses/Problem"}
+  /fleets/{name}/helm-command:
+    get:
+      operationId: getHelmCommand
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [install]
+      summary: Get the Helm command whose collectors join a fleet
+      description: |
+        For a fleet of myrctl init --kubernetes, the command that installs all three workloads. For any other,
+        one workload with the attributes of its selector and the presets that its configuration needs. The
+        status is 422 if no pod of the chart would join the fleet.
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}, description: Name of the fleet}
+      responses:
+        "200":
+          description: The command
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/HelmCommand"}
+        default: {$ref: "#/components/responses/Problem"}
   # Deprecated aliases.
   /auth/options:
     get:
@@ -5071,6 +5091,7 @@ components:
           description: Whether a real collector ran it, only validated it, or neither
         needs: {type: array, items: {type: string}, description: What the host or backend must provide}
         documentation: {type: string, description: URL of the vendor's instructions}
+        helmValues: {type: string, description: "What the collector chart needs for the entry with its defaults, as YAML"}
         parameters:
           type: array
           items: {$ref: "#/components/schemas/CatalogueParameter"}
@@ -5106,6 +5127,7 @@ components:
         fleets: {type: array, items: {type: string}, description: Fleets that use or inherit the blueprint}
         pipelines: {type: array, items: {type: string}, description: The pipelines that the entry is added to}
         needs: {type: array, items: {type: string}, description: What the entry requires of the hosts}
+        helmValues: {type: string, description: "What the collector chart needs for it in the workloads that the fleets select, as YAML"}
         notes: {type: array, items: {type: string}, description: Remarks on the change for the operator}
         yaml: {type: string, description: What the command adds to the blueprint's spec}
         host: {type: string, description: The agent that was rendered; missing for a new host}
@@ -7116,6 +7138,14 @@ components:
         collectorVersion: {type: string}
         tokenFiles: {$ref: "#/components/schemas/InstallTokenFiles"}
         caFile: {type: string, description: Path of the server's CA file (PEM) on a Linux host}
+    HelmCommand:
+      type: object
+      required: [command, variables, insecure]
+      properties:
+        command: {type: string, description: For Bash or Zsh}
+        variables: {type: array, items: {type: string}, description: The environment variables from which the command reads secrets}
+        valuesFile: {type: string, description: "The file of myrctl init --kubernetes that it reads, from the repository's root"}
+        insecure: {type: boolean, description: "The server has no TLS, so the chart refuses its address"}
     InstallTokenFiles:
       type: object
       description: Paths on the hosts

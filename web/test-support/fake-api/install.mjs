@@ -43,3 +43,12 @@ export function fakeCommands(request) {
     ],
   };
 }
+
+/** @param {string} fleet */
+export function fakeHelmCommand(fleet) {
+  return {
+    command: `helm upgrade --install ${fleet}-collector …`,
+    variables: ['BACKEND_KEY', 'MYRIARCH_ENROLLMENT_TOKEN'],
+    insecure: false,
+  };
+}

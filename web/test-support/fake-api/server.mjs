@@ -13,7 +13,7 @@ import { comparisonOf } from './configs.mjs';
 import { ago, COMPONENTS, freshState, fullState, sha256 } from './data.mjs';
 import { explanationOf } from './explanation.mjs';
 import { flowOf } from './flow.mjs';
-import { fakeBundles, fakeCommands } from './install.mjs';
+import { fakeBundles, fakeCommands, fakeHelmCommand } from './install.mjs';
 import { fakePeople, fakeTokens, peopleSessions } from './people.mjs';
 import { fakeChannels, fakeReleases } from './releases.mjs';
 import { act, fakeRollouts, listChanges, listRollouts, listTargets } from './rollouts.mjs';
@@ -500,6 +500,7 @@ export function createFakeApi(options = {}) {
         const all = state.fleets.map((fleet) => fleetSummary(state, fleet));
         if (!second) return { items: all };
         const found = all.find(({ fleet }) => fleet.name === second) ?? missing('fleet', second);
+        if (third === 'helm-command') return fakeHelmCommand(second);
         return third === 'version-options'
           ? versionOptions(found.fleet)
           : { ...found, configPolicy: POLICY, versionPolicy: POLICY, issues: [] };

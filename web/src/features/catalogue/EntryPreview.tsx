@@ -26,6 +26,7 @@ export function EntryPreview({
 }) {
   const chosen = request.fleet !== '';
   const preview = useQuery({ ...cataloguePreviewQuery(entry.name, request), enabled: chosen });
+  const { helmValues } = preview.data ?? entry;
   return (
     <div className={styles.column}>
       <Panel title="Requirements">
@@ -44,6 +45,13 @@ export function EntryPreview({
           )}
         </ul>
       </Panel>
+      {helmValues && (
+        <Panel title="Helm values" note="for the collector chart">
+          <ScrollArea label="Helm values that the entry needs" className={styles.yaml}>
+            <pre>{helmValues}</pre>
+          </ScrollArea>
+        </Panel>
+      )}
       {chosen ? (
         <QueryState query={preview} what="the preview" skeleton={<Skeleton lines={8} />}>
           {(data) => <Result preview={data} />}

@@ -14,8 +14,8 @@ import styles from './InstallPage.module.css';
 
 const SHOWN = 10;
 
-/** The hosts that have come since the page was opened, by name. */
-export function ArrivalsPanel({ platform }: { platform: string }) {
+/** The hosts that have come since the page was opened, by name. Pods have no platform. */
+export function ArrivalsPanel({ platform }: { platform?: string }) {
   const [since] = useState(serverNow);
   const agents = useQuery(
     agentListQuery({ kind: ['collector'], sort: '-firstSeenAt', limit: SHOWN }),
@@ -27,19 +27,21 @@ export function ArrivalsPanel({ platform }: { platform: string }) {
   useEffect(() => {
     if (newest) announce(`${newest} has connected`);
   }, [newest]);
+  const waitingForHost =
+    arrived.length === 0
+      ? 'Waiting for the host. It usually shows up here within a minute.'
+      : 'Waiting for more hosts.';
   return (
-    <Panel title="3. Wait for it to connect">
+    <Panel title={platform ? '3. Wait for it to connect' : '3. Wait for the pods to connect'}>
       <ul className={styles.arrivals} aria-label="Connected hosts">
         {arrived.map((agent) => (
           <Arrival key={agent.id} agent={agent} />
         ))}
       </ul>
-      <Fetching platform={platform} />
+      {platform && <Fetching platform={platform} />}
       <p className={styles.waiting} role="status">
         <Icon name="progress" className={styles.pulse} />
-        {arrived.length === 0
-          ? 'Waiting for the host. It usually shows up here within a minute.'
-          : 'Waiting for more hosts.'}
+        {platform ? waitingForHost : 'Pods show up here when they have started.'}
       </p>
     </Panel>
   );

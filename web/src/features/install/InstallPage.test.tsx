@@ -99,3 +99,26 @@ describe('the command', () => {
     expect(requestOf({ ...host, tokenFrom: 'command' }, true).variant).toBe('lab');
   });
 });
+
+describe('adding a cluster', () => {
+  it('gives the init command, then the Helm command of a fleet with its token', async () => {
+    const api = await startApi();
+    rememberCsrfToken((await get('/auth/me')).csrfToken);
+    const { opampEndpoint } = await get('/system/info');
+    renderPage(<InstallPage />, '/install?on=kubernetes');
+    expect((await screen.findByLabelText('Command')).textContent).toContain(
+      `myrctl init --kubernetes --server ${opampEndpoint} `,
+    );
+
+    await screen.findByRole('option', { name: 'edge' });
+    fireEvent.change(screen.getByLabelText('Fleet'), { target: { value: 'edge' } });
+    await screen.findByText(/Export BACKEND_KEY and MYRIARCH_ENROLLMENT_TOKEN, then/);
+    fireEvent.click(await usableButton('New token'));
+
+    await screen.findByText(/Export BACKEND_KEY, then/);
+    expect(screen.getByLabelText('Command').textContent).toBe(
+      `export MYRIARCH_ENROLLMENT_TOKEN=${TOKEN}\nhelm upgrade --install edge-collector …`,
+    );
+    expect(JSON.stringify([api.bodies, api.requests, api.headers])).not.toContain(TOKEN);
+  });
+});

@@ -12,6 +12,7 @@ import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { SupervisorSettings, SupervisorStart } from '../../shared/ui/SupervisorSetup';
+import { Tabs } from '../../shared/ui/Tabs';
 import { ArrivalsPanel } from './ArrivalsPanel';
 import { CommandPanel } from './CommandPanel';
 import {
@@ -25,18 +26,37 @@ import {
   tokenFileExample,
 } from './host';
 import styles from './InstallPage.module.css';
+import { KubernetesSteps } from './KubernetesSteps';
 import { TokenField } from './TokenField';
+
+const TABS = [
+  { id: 'host', label: 'Linux or Windows', to: '/install' },
+  { id: 'kubernetes', label: 'Kubernetes', to: '/install?on=kubernetes' },
+] as const;
 
 /** One command brings a host here: what it is, the command, and the host itself when it arrives. */
 export default function InstallPage() {
-  const bundles = useQuery(installBundlesQuery);
+  const [search] = useSearchParams();
+  const isCluster = search.get('on') === 'kubernetes';
   return (
     <>
-      <PageHeader title="Add a host" note="install and enroll a collector with one command" />
-      <QueryState query={bundles} what="the installers" skeleton={<Skeleton lines={8} />}>
-        {(data) => (data.items.length === 0 ? <ByHand bundles={data} /> : <Steps bundles={data} />)}
-      </QueryState>
+      {isCluster ? (
+        <PageHeader title="Add a cluster" note="install and enroll collectors with Helm" />
+      ) : (
+        <PageHeader title="Add a host" note="install and enroll a collector with one command" />
+      )}
+      <Tabs label="Where to install" current={isCluster ? 'kubernetes' : 'host'} tabs={TABS} />
+      {isCluster ? <KubernetesSteps /> : <HostSteps />}
     </>
+  );
+}
+
+function HostSteps() {
+  const bundles = useQuery(installBundlesQuery);
+  return (
+    <QueryState query={bundles} what="the installers" skeleton={<Skeleton lines={8} />}>
+      {(data) => (data.items.length === 0 ? <ByHand bundles={data} /> : <Steps bundles={data} />)}
+    </QueryState>
   );
 }
 

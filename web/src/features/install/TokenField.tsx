@@ -55,7 +55,7 @@ export function TokenField({
       <p id={`${id}note`} className={styles.note} data-wrong={wrong || undefined}>
         {wrong
           ? "That's not an enrollment token. They start with myre_."
-          : 'Your browser adds the token to the command without sending it to the server. The host keeps using it to connect.'}
+          : 'Your browser adds the token to the command without sending it to the server. Collectors keep using it to connect.'}
       </p>
       {create.isError && <ErrorNotice error={asApiError(create.error)} />}
     </div>

@@ -56,6 +56,7 @@ export type GitopsSync = Schemas['GitOpsSync'];
 export type InventoryCoverage = Schemas['InventoryCoverage'];
 export type AuditEvent = Schemas['AuditEvent'];
 export type AuthConfig = Schemas['AuthConfigInfo'];
+export type HelmCommand = Schemas['HelmCommand'];
 export type InstallBundles = Schemas['InstallBundleList'];
 export type InstallCommands = Schemas['InstallCommands'];
 export type InstallCommandsRequest = Schemas['InstallCommandsRequest'];

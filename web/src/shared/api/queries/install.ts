@@ -2,6 +2,7 @@ import { queryOptions } from '@tanstack/react-query';
 import { get, post } from '../client';
 import { asApiError } from '../problem';
 import type { InstallCommandsRequest } from '../types';
+import { fleetKeys } from './fleets';
 
 const WHILE_PREPARING_MILLIS = 3_000;
 const AFTER_FAILURE_MILLIS = 15_000;
@@ -27,5 +28,13 @@ export function installCommandsQuery(request: InstallCommandsRequest | undefined
     enabled: request !== undefined,
     retry: false,
     refetchInterval: (query) => waitOf(query.state.error),
+  });
+}
+
+/** Below the fleets' key, because a commit changes it. */
+export function helmCommandQuery(name: string) {
+  return queryOptions({
+    queryKey: [...fleetKeys.one(name), 'helm-command'],
+    queryFn: ({ signal }) => get('/fleets/{name}/helm-command', { path: { name }, signal }),
   });
 }

@@ -42,7 +42,13 @@ final class ManualExamplesTest {
 
     /** Follows the page: a YAML block is the file that its first line names. */
     @ParameterizedTest
-    @ValueSource(strings = {"docs/operate/first-blueprint.md", "docs/operate/fix.md", EXAMPLES})
+    @ValueSource(
+            strings = {
+                "docs/operate/first-blueprint.md",
+                "docs/operate/fix.md",
+                "docs/operate/monitor-kubernetes.md",
+                EXAMPLES
+            })
     void commandsPrintWhatThePageShows(String page) throws IOException {
         String followed =
                 BLOCK.matcher(Files.readString(Path.of(page)))
@@ -72,6 +78,9 @@ final class ManualExamplesTest {
 
     private String follow(MatchResult block) {
         String text = block.group(2);
+        if (List.of("sh", "text").contains(block.group(1))) {
+            return block.group();
+        }
         if (block.group(1).equals("yaml")) {
             assertThat(text).startsWith("# gitops/");
             CommandRun.write(folder, text.substring("# ".length(), text.indexOf('\n')), text);

@@ -142,7 +142,7 @@ public final class Server {
                                 core,
                                 opamp.redactor(),
                                 artifacts.componentLists()),
-                        new CatalogueCapability(core, opamp.redactor()),
+                        new CatalogueCapability(settings.web(), core, opamp.redactor()),
                         new PipelinesCapability(core, opamp.redactor()),
                         opamp,
                         rollouts,

@@ -83,6 +83,7 @@ public final class AdditionPlanner {
         }
         entry.configuration().state().map(this::condition).ifPresent(this::addStateDirectory);
         notes.addAll(SideEffects.of(entry, outline, pipelines.keySet()));
+        entry.configuration().chart().preset().ifPresent(this::noteOtherWorkloads);
         String fragments = writer.fragments(config);
         Blueprint parsed = parse(Addition.yaml(parameters, fragments));
         requireFreeNames(parsed);
@@ -93,6 +94,16 @@ public final class AdditionPlanner {
                 parsed,
                 List.copyOf(pipelines.keySet()),
                 notes);
+    }
+
+    private void noteOtherWorkloads(ChartNeeds.Preset preset) {
+        for (ChartMode mode : ChartMode.of(snapshot, request.blueprint())) {
+            if (!preset.modes().contains(mode)) {
+                notes.add(
+                        "the entry belongs in the chart's %s workload, but a fleet of this blueprint selects %s pods, which lack what it needs"
+                                .formatted(preset.modes().getFirst().text(), mode.text()));
+            }
+        }
     }
 
     private void addComponent(ComponentKind kind, String id, Map<String, Condition> pipelines) {
@@ -111,7 +122,7 @@ public final class AdditionPlanner {
         String actions = "";
         for (var pipeline : pipelines.entrySet()) {
             String member = id;
-            String needed = hostActions(pipeline.getKey());
+            String needed = kind == ComponentKind.RECEIVER ? hostActions(pipeline.getKey()) : "";
             if (!needed.isEmpty()) {
                 // The longer list also has the name of this host, for a pipeline that sets none.
                 actions = needed.length() > actions.length() ? needed : actions;

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,24 @@ public record AdditionRequest(
     public AdditionRequest {
         values = new TreeMap<>(values);
         pipelines = List.copyOf(pipelines);
+    }
+
+    /**
+     * With the values that the entry needs in a pod, if only pods of the chart run the blueprint.
+     */
+    public AdditionRequest fittedTo(Snapshot snapshot) {
+        Map<String, String> fitted = new TreeMap<>(values);
+        if (ChartMode.runsOnlyInPods(snapshot, blueprint)) {
+            entry.configuration()
+                    .chart()
+                    .preset()
+                    .ifPresent(preset -> fitted.putAll(preset.parameters()));
+            fitted.keySet()
+                    .removeIf(key ->
+                            !values.containsKey(key) && values.containsKey(name.parameter(key)));
+            fitted.putAll(values);
+        }
+        return new AdditionRequest(entry, blueprint, name, fitted, pipelines);
     }
 
     /** The command that makes this addition, for a POSIX shell. */

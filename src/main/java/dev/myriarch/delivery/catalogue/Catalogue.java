@@ -93,6 +93,12 @@ public final class Catalogue {
             config += SharedConfig.QUEUE.indent(4);
             state = Optional.of(Condition.ALWAYS.operand());
         }
+        Value labels = fields.at("seriesLabels");
+        if (!labels.entriesOrEmpty().isEmpty()) {
+            config +=
+                    SharedConfig.SERIES_LABELS.formatted(
+                            text(labels, "scope"), text(labels, "attributes"));
+        }
         return new CatalogueEntry(
                 text(fields, "name"),
                 category,
@@ -112,7 +118,8 @@ public final class Catalogue {
                                 .toList(),
                         optional(fields, "exporterConfig"),
                         state,
-                        hostName(optional(fields, "hostName").orElse("unchanged"))));
+                        hostName(optional(fields, "hostName").orElse("unchanged")),
+                        ChartNeeds.of(fields.at("chart"))));
     }
 
     private static HostName hostName(String source) {

@@ -29,6 +29,7 @@ public final class CatalogueBodies {
                 entry.tested().text(),
                 description.needs().stream().map(name::expand).toList(),
                 description.documentation(),
+                ChartValues.of(entry, name),
                 entry.parameters().stream().map(each -> parameter(each, name)).toList());
     }
 

@@ -99,7 +99,8 @@ public record CatalogueEntry(
             List<Option> options,
             Optional<String> exporterConfig,
             Optional<String> state,
-            HostName hostName) {
+            HostName hostName,
+            ChartNeeds chart) {
         public Configuration {
             options = List.copyOf(options);
         }

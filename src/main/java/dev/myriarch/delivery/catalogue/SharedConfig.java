@@ -48,6 +48,25 @@ final class SharedConfig {
                   exporters: [forward/<name>.host]
             """;
 
+    /**
+     * Has places for a receiver's Go package, which ends its scope's name, and a pattern of keys.
+     */
+    static final String SERIES_LABELS =
+            """
+            processors:
+              # Copies the names from the resource to each data point of this source. Backends such as
+              # Prometheus would otherwise store all containers and pods as one series.
+              transform/<name>:
+                error_mode: ignore
+                metric_statements:
+                  - context: datapoint
+                    conditions: ['IsMatch(scope.name, "/%s$")']
+                    statements:
+                      - merge_maps(datapoint.cache, resource.attributes, "upsert")
+                      - keep_matching_keys(datapoint.cache, "%s")
+                      - merge_maps(datapoint.attributes, datapoint.cache, "insert")
+            """;
+
     /** Settings of an exporter, with the {@link #queueParameters}. */
     static final String QUEUE =
             """

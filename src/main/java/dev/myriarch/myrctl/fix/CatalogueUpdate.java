@@ -166,6 +166,7 @@ public final class CatalogueUpdate {
             }
             entry.parameters().forEach(each -> changedDefault(each).ifPresent(notes::add));
             hostName(list(fragments)).ifPresent(notes::add);
+            seriesLabels(list(fragments)).ifPresent(notes::add);
             notes.addAll(notes(entry, addition));
             return new Outcome.Updated(file, entry.name(), notes);
         } catch (YamlException e) {
@@ -182,6 +183,16 @@ public final class CatalogueUpdate {
                 ? Optional.of(
                         "the fragment %s adds host.name to the data of %s, so the backend may start new series or streams"
                                 .formatted(fragment, group.name().text()))
+                : Optional.empty();
+    }
+
+    private Optional<String> seriesLabels(List<Value> current) {
+        Predicate<Value> hasProcessor =
+                each -> !(each.at("config").at("processors") instanceof Value.Null);
+        return hasProcessor.test(current.getFirst()) && !hasProcessor.test(group.main())
+                ? Optional.of(
+                        "the data points of %s now carry the names of their container or pod, so the backend may start new series"
+                                .formatted(group.name().text()))
                 : Optional.empty();
     }
 

@@ -124,13 +124,18 @@ record FragmentGroup(
     /** Whether the list edits only add the entry's components, at the places where others do. */
     boolean joinsPipelinesAs(List<Value> others) {
         List<String> own = ids();
+        List<List<Value>> expected = new ArrayList<>(places(others));
+        if (main().at("config").at("processors") instanceof Value.Null) {
+            // A source may have gained a processor since the release.
+            expected.removeIf(place -> Documents.text(place.get(1)).endsWith("::processors"));
+        }
         return edits(fragments())
                         .allMatch(edit ->
                                 Set.of("path", "add", "before")
                                                 .containsAll(edit.entriesOrEmpty().keySet())
                                         && edit.at("add").textsOrEmpty().size() == 1
                                         && own.containsAll(edit.at("add").textsOrEmpty()))
-                && places(fragments()).equals(places(others));
+                && places(fragments()).equals(expected);
     }
 
     /**

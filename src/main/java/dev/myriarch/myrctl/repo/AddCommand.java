@@ -6,6 +6,7 @@ import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.Catalogue;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.CatalogueEntry;
+import dev.myriarch.delivery.catalogue.ChartValues;
 import dev.myriarch.delivery.catalogue.InstanceName;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
 import dev.myriarch.fleet.gitops.model.Issue;
@@ -128,14 +129,18 @@ public final class AddCommand implements Callable<Integer> {
         }
     }
 
-    private void add(AdditionRequest request) {
+    private void add(AdditionRequest typed) {
         Path root = directory == null ? cli.repository() : directory;
         Content content = RepositoryFiles.read(cli, root);
         Repository before = Repository.of(cli.shown(root), content, Optional.empty());
         Snapshot snapshot = before.snapshot("add");
+        AdditionRequest request = typed.fittedTo(snapshot);
         Addition addition = AdditionPlanner.plan(snapshot, request);
+        String helmValues =
+                ChartValues.of(snapshot, request).map(CatalogueText::helmValues).orElse("");
         if (dryRun) {
             cli.out().print(addition.yaml());
+            cli.err().print(helmValues);
             addition.notes().forEach(note -> cli.err().println("note: " + OutputText.plain(note)));
             return;
         }
@@ -171,10 +176,14 @@ public final class AddCommand implements Callable<Integer> {
                 "parameters",
                 addition.parsed().parameters().stream().map(BlueprintParameter::name).toList());
         line("fleets", snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of()));
-        cli.out().print("\n" + CatalogueText.needs(request.entry(), request.name()));
+        cli.out().print("\n" + CatalogueText.needs(request.entry(), request.name()) + helmValues);
         addition.notes().forEach(note -> cli.out().println("note: " + OutputText.plain(note)));
         printNewWarnings(before, after);
-        cli.out().println("next: review the change and commit it");
+        cli.out()
+                .println(
+                        helmValues.isEmpty()
+                                ? "next: review the change and commit it"
+                                : "next: upgrade the Helm release with these values, then commit the change");
     }
 
     private void line(String label, List<String> names) {

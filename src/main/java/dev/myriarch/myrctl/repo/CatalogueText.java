@@ -64,9 +64,15 @@ final class CatalogueText {
                         shown.title(),
                         shown.summary(),
                         TextTable.of(rows).stripTrailing(),
-                        needs(entry, name),
+                        needs(entry, name)
+                                + shown.helmValues().map(CatalogueText::helmValues).orElse(""),
                         new AdditionRequest(entry, "BLUEPRINT", name, examples, List.of())
                                 .command());
+    }
+
+    static String helmValues(String yaml) {
+        return "Helm values for the collector chart (a release of one workload takes the innermost keys):\n"
+                + yaml.indent(2);
     }
 
     /** What the entry needs, and how it is tested. */

@@ -1,10 +1,12 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.names.DefaultCollector;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.cli.OutputText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -76,6 +80,8 @@ public final class InitCommand implements Callable<Integer> {
                     "Where collectors send their data, by OTLP over gRPC with TLS (default: ${DEFAULT-VALUE}).")
     private String gateway = EXAMPLE_GATEWAY;
 
+    @Mixin private final KubernetesOptions kubernetes = new KubernetesOptions();
+
     /** Lower case, because picocli shows and reads the names. */
     @SuppressWarnings("MemberName")
     public enum Ci {
@@ -104,27 +110,62 @@ public final class InitCommand implements Callable<Integer> {
                     "--gateway must be a host and a port without a scheme, such as "
                             + EXAMPLE_GATEWAY);
         }
-        Path root = cli.resolve(folder);
-        List<String> files = new ArrayList<>(FILES);
-        if (!ci.file.isEmpty()) {
-            files.add(ci.file);
+        if (kubernetes.isEnabled()) {
+            return writeKubernetes();
         }
-        for (String file : files) {
+        SequencedMap<String, byte[]> files = new LinkedHashMap<>();
+        FILES.forEach(file -> files.put(file, content(file)));
+        writeAll(files);
+        cli.out()
+                .println(
+                        "next: run \"myrctl validate %s\""
+                                .formatted(cli.shown(folder.resolve("gitops"))));
+        return 0;
+    }
+
+    private int writeKubernetes() {
+        KubernetesStarter.Result starter;
+        try {
+            starter =
+                    KubernetesStarter.build(
+                            kubernetes.settings(cli, gateway, !gateway.equals(EXAMPLE_GATEWAY)));
+        } catch (MyriarchException e) {
+            throw CommandException.trouble(OutputText.plain(String.valueOf(e.getMessage())));
+        }
+        SequencedMap<String, byte[]> files = new LinkedHashMap<>();
+        starter.files()
+                .forEach((file, text) -> files.put(file, text.getBytes(StandardCharsets.UTF_8)));
+        writeAll(files);
+        starter.notes().forEach(note -> cli.out().println("note: " + note));
+        String where =
+                cli.shown(folder).isEmpty() ? "" : " in " + OutputText.plain(cli.shown(folder));
+        cli.out()
+                .print(
+                        "next: commit and push. Then export %s, and run%s:\n%s"
+                                .formatted(
+                                        String.join(" and ", starter.command().variables()),
+                                        where,
+                                        starter.command().text().indent(2)));
+        return 0;
+    }
+
+    /** With the file for CI. */
+    private void writeAll(SequencedMap<String, byte[]> files) {
+        Path root = cli.resolve(folder);
+        if (!ci.file.isEmpty()) {
+            files.put(ci.file, content(ci.file));
+        }
+        for (String file : files.keySet()) {
             if (Files.exists(root.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
                 throw CommandException.negative(
                         "%s already exists; nothing was written"
                                 .formatted(cli.shown(folder.resolve(file))));
             }
         }
-        for (String file : files) {
-            write(root.resolve(file), content(file));
+        files.forEach((file, content) -> {
+            write(root.resolve(file), content);
             cli.out().println("created " + cli.shown(folder.resolve(file)));
-        }
-        cli.out()
-                .println(
-                        "next: run \"myrctl validate %s\""
-                                .formatted(cli.shown(folder.resolve("gitops"))));
-        return 0;
+        });
     }
 
     /**

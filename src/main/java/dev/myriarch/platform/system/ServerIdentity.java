@@ -27,6 +27,10 @@ public record ServerIdentity(
 
     /** The public URL with ws for http and wss for https, and the OpAMP path below it. */
     public String opampEndpoint() {
+        return opampEndpoint(publicUrl, opampPath);
+    }
+
+    public static String opampEndpoint(URI publicUrl, String opampPath) {
         String text = publicUrl.toString();
         String base = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         return base.replaceFirst("^http", "ws") + opampPath;

@@ -12,6 +12,8 @@ parameters:
   - {name: login, type: bool, description: Send an Authorization header., default: false}
 # A collector accepts 4 MiB over gRPC by default.
 maxRequestBytes: 4000000
+chart:
+  secrets: [{variable: <NAME>_AUTHORIZATION, with: login}]
 config: |
   exporters:
     otlp_grpc/<name>:
@@ -40,6 +42,8 @@ parameters:
   - {name: endpoint, type: string, description: "Base URL, without /v1/traces or the like.", example: "https://otlp.example.com:4318", pattern: '(https?://|\$\{)\S+'}
   - {name: login, type: bool, description: Send an Authorization header., default: false}
 maxRequestBytes: 4000000
+chart:
+  secrets: [{variable: <NAME>_AUTHORIZATION, with: login}]
 config: |
   exporters:
     otlp_http/<name>:
@@ -66,7 +70,9 @@ needs:
 parameters:
   - {name: endpoint, type: string, description: URL of the remote write endpoint., example: "https://prometheus.example.com/api/v1/write", pattern: '(https?://|\$\{)\S+'}
   - {name: login, type: bool, description: Send an Authorization header., default: false}
-  - {name: resourceLabels, type: bool, description: "Make resource attributes labels. Without them, the series of two containers or pods collide.", default: true}
+  - {name: resourceLabels, type: bool, description: "Make resource attributes labels. Without them, series that differ only in these collide.", default: true}
+chart:
+  secrets: [{variable: <NAME>_AUTHORIZATION, with: login}]
 config: |
   exporters:
     prometheusremotewrite/<name>:
@@ -76,9 +82,10 @@ config: |
       # Prometheus rejects samples that are much older.
       retry_on_failure:
         max_elapsed_time: 1h
-      # Keeps the series of two hosts apart, also for data without a host name.
+      # Keeps the series of two hosts apart, also for data without a host name. The chart's
+      # gateways share a value, or a series would split when its sender connects to another one.
       external_labels:
-        collector: '[[ attrOr "host.name" "unknown" ]]'
+        collector: '[[ if eq (attrOr "collector.workload" "") "gateway" ]]gateway[[ else ]][[ attrOr "host.name" "unknown" ]][[ end ]]'
 options:
   - name: login
     when: .params.login
@@ -103,6 +110,8 @@ parameters:
   - {name: login, type: bool, description: Send an Authorization header., default: false}
 # Loki passes on 4 MiB by default, after it has added resource attributes to each line.
 maxRequestBytes: 2000000
+chart:
+  secrets: [{variable: <NAME>_AUTHORIZATION, with: login}]
 config: |
   exporters:
     # The exporter appends /v1/logs.
@@ -140,6 +149,8 @@ parameters:
   - {name: username, type: string, description: SASL user., default: otel}
 # Brokers and this exporter accept messages of 1 MB by default.
 maxRequestBytes: 900000
+chart:
+  secrets: [{variable: <NAME>_PASSWORD, with: sasl}]
 config: |
   exporters:
     kafka/<name>:
@@ -183,6 +194,8 @@ parameters:
   - {name: endpoint, type: string, description: "URL of the stack's OTLP gateway, ending in /otlp.", example: "https://otlp-gateway-prod-us-west-0.grafana.net/otlp", pattern: 'https://\S+/otlp|\$\{\S+'}
 # As for Loki.
 maxRequestBytes: 2000000
+chart:
+  secrets: [{variable: <NAME>_CREDENTIALS}]
 config: |
   exporters:
     otlp_http/<name>:
@@ -202,6 +215,8 @@ needs:
 parameters:
   - {name: endpoint, type: string, description: "For the EU instance, https://api.eu1.honeycomb.io.", default: "https://api.honeycomb.io", pattern: '(https://|\$\{)\S+'}
 maxRequestBytes: 4000000
+chart:
+  secrets: [{variable: <NAME>_API_KEY}]
 config: |
   exporters:
     otlp_http/<name>:
@@ -221,6 +236,8 @@ parameters:
   - {name: endpoint, type: string, description: "For an EU account, https://otlp.eu01.nr-data.net.", default: "https://otlp.nr-data.net", pattern: '(https://|\$\{)\S+'}
 # New Relic accepts 1 MB.
 maxRequestBytes: 900000
+chart:
+  secrets: [{variable: <NAME>_LICENSE_KEY}]
 config: |
   exporters:
     otlp_http/<name>:

@@ -1,4 +1,61 @@
 # Processing steps of the catalogue. docs/develop/changes.md describes the fields.
+name: kubernetes-attributes
+title: Kubernetes attributes
+summary: Adds the workload, node and service name of the pod that the data is from.
+signals: [traces, metrics, logs]
+tested: untested
+needs:
+  - A service account that may get, list and watch pods, namespaces and replica sets.
+  - On a node, the variable K8S_NODE_NAME. It limits the watch to the pods of that node; elsewhere the collector holds all pods of the cluster in memory.
+parameters:
+  - {name: byConnection, type: bool, description: "Take data that names no pod to be from the pod that sent it. Node agents always do; on a gateway this is wrong for data from other collectors.", default: false}
+  - {name: wait, type: bool, description: "Start only when the pods are known, so that no data lacks the attributes. The collector exits if that takes over 20 seconds.", default: true}
+chart:
+  preset: kubernetesAttributes
+  modes: [node, cluster, gateway]
+  rules:
+    - {group: "", resources: [namespaces, pods], verbs: [get, list, watch]}
+    - {group: apps, resources: [replicasets], verbs: [get, list, watch]}
+  variables: [K8S_NODE_NAME]
+config: |
+  processors:
+    k8sattributes/<name>:
+      auth_type: serviceAccount
+      wait_for_metadata: "[[ .params.wait ]]"
+      wait_for_metadata_timeout: 20s
+      pod_association:
+        - sources: [{from: resource_attribute, name: k8s.pod.uid}]
+        - sources: [{from: resource_attribute, name: k8s.pod.ip}]
+      extract:
+        metadata:
+          - k8s.namespace.name
+          - k8s.node.name
+          - k8s.pod.name
+          - k8s.pod.uid
+          - k8s.deployment.name
+          - k8s.statefulset.name
+          - k8s.daemonset.name
+          - k8s.cronjob.name
+          - k8s.job.name
+          - service.name
+options:
+  - name: connection
+    when: (or .params.byConnection (hasAttr "k8s.daemonset.name"))
+    config: |
+      processors:
+        k8sattributes/<name>:
+          pod_association:
+            - sources: [{from: resource_attribute, name: k8s.pod.uid}]
+            - sources: [{from: resource_attribute, name: k8s.pod.ip}]
+            - sources: [{from: connection}]
+  - name: node
+    when: (hasAttr "k8s.daemonset.name")
+    config: |
+      processors:
+        k8sattributes/<name>:
+          filter:
+            node: ${env:K8S_NODE_NAME}
+---
 name: drop-debug-logs
 title: Drop debug logs
 summary: Drops log records below a severity.

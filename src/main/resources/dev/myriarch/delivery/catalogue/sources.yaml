@@ -5,10 +5,17 @@ summary: CPU, memory, load, disk, file system and network metrics of the host.
 signals: [metrics]
 tested: end-to-end
 needs:
-  - No extra permissions. In a container, mount the host's root directory and set root_path in the receiver.
+  - No extra permissions. In a container, mount the host's root directory and name it in rootPath.
 parameters:
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
+  - {name: rootPath, type: string, description: "In a container, where the host's root directory is mounted.", default: "", pattern: '(/.*)?'}
+  - {name: network, type: bool, description: Collect network metrics. A container sees only its own interfaces unless it uses the host's network., default: true}
 hostName: collector
+chart:
+  preset: hostMetrics
+  modes: [node]
+  mounts: {/hostfs: /}
+  parameters: {rootPath: /hostfs, network: "false"}
 config: |
   receivers:
     hostmetrics/<name>:
@@ -23,7 +30,26 @@ config: |
             match_type: strict
         load: {}
         memory: {}
-        network: {}
+options:
+  - name: network
+    when: .params.network
+    config: |
+      receivers:
+        hostmetrics/<name>:
+          scrapers:
+            network: {}
+  - name: container
+    when: (ne .params.rootPath "")
+    config: |
+      receivers:
+        hostmetrics/<name>:
+          root_path: "[[ .params.rootPath ]]"
+          scrapers:
+            filesystem:
+              # The volumes of other containers come and go, and are not readable.
+              exclude_mount_points:
+                mount_points: ['^/(dev|proc|run|snap|sys|var/lib/(containerd|containers|docker|kubelet|rancher))/']
+                match_type: regexp
 ---
 name: journald
 title: journald
@@ -99,7 +125,7 @@ summary: Follows log files, one record per line.
 signals: [logs]
 tested: end-to-end
 needs:
-  - Read access to the files for the collector's user. On Debian and Ubuntu, the group adm can read most of /var/log.
+  - Read access to the files for the collector's user. On Debian and Ubuntu, the group adm can read most of /var/log. The collector chart mounts the node's directories that hostFolders lists.
 parameters:
   - {name: include, type: list, description: Glob patterns of the files to follow., example: [/var/log/app/*.log]}
   - {name: exclude, type: list, description: Glob patterns of files to skip., default: []}
@@ -174,6 +200,7 @@ parameters:
   - {name: endpoint, type: string, description: Address of the Docker daemon., default: "unix:///var/run/docker.sock"}
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
 hostName: endpoint
+seriesLabels: {scope: dockerstatsreceiver, attributes: '^(container|host)[.]name$'}
 config: |
   receivers:
     docker_stats/<name>:
@@ -187,13 +214,18 @@ signals: [logs]
 tested: validated
 needs:
   - A DaemonSet that mounts /var/log/pods read-only and may read it, which usually takes root.
-  - A hostPath volume at the state directory. The collector chart has both with mode set to node.
-  - The variables K8S_NAMESPACE_NAME and K8S_POD_NAME, which the chart sets. They exclude the collector's own log, whose lines about export errors would be exported too.
+  - A hostPath volume at the state directory.
+  - The variables K8S_NAMESPACE_NAME and K8S_POD_NAME. They exclude the collector's own log, whose lines about export errors would be exported too. The chart's MYRIARCH_OWN_LOGS extends that to the other collectors of its release.
 parameters:
-  - {name: exclude, type: list, description: Glob patterns of log files to skip., default: ["/var/log/pods/${env:K8S_NAMESPACE_NAME}_${env:K8S_POD_NAME}_*/*/*.log"]}
+  - {name: exclude, type: list, description: Glob patterns of log files to skip., default: ["${env:MYRIARCH_OWN_LOGS:-/var/log/pods/${env:K8S_NAMESPACE_NAME}_${env:K8S_POD_NAME}_*/*/*.log}"]}
   - {name: stateDirectory, type: string, description: Directory for the read positions; empty for the shared state directory., default: ""}
 state: (eq .params.stateDirectory "")
 hostName: collector
+chart:
+  preset: logsCollection
+  modes: [node]
+  mounts: {/var/log/pods: /var/log/pods}
+  variables: [K8S_NAMESPACE_NAME, K8S_POD_NAME, MYRIARCH_OWN_LOGS]
 config: |
   receivers:
     file_log/<name>:
@@ -226,13 +258,20 @@ summary: Node, pod and container metrics from the kubelet of the collector's nod
 signals: [metrics]
 tested: untested
 needs:
-  - A DaemonSet whose service account may get nodes/stats. In the collector chart, set clusterRole.kubeletStats.
-  - The variable K8S_NODE_IP from status.hostIP, which the chart sets. Without it, K8S_NODE_NAME must hold a name that resolves in the pod.
+  - A DaemonSet whose service account may get nodes/stats.
+  - The variable K8S_NODE_IP from status.hostIP. Without it, K8S_NODE_NAME must hold a name that resolves in the pod.
 parameters:
   - {name: endpoint, type: string, description: URL of the kubelet. An IPv6 address needs brackets., default: "https://${env:K8S_NODE_IP:-${env:K8S_NODE_NAME}}:10250"}
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
   - {name: insecureSkipVerify, type: bool, description: Accept a kubelet certificate that the cluster's CA did not issue., default: false}
 hostName: collector
+seriesLabels: {scope: kubeletstatsreceiver, attributes: '^k8s[.].+[.]name$'}
+chart:
+  preset: kubeletMetrics
+  modes: [node]
+  rules:
+    - {group: "", resources: [nodes/stats], verbs: [get]}
+  variables: [K8S_NODE_IP, K8S_NODE_NAME]
 config: |
   receivers:
     kubeletstats/<name>:
@@ -248,15 +287,51 @@ signals: [metrics]
 tested: untested
 needs:
   - Exactly one collector per cluster; each further one reports the same metrics again.
-  - A service account that may get, list and watch events, namespaces, nodes, pods, services, replication controllers, resource quotas, the workloads of apps and batch, and horizontal pod autoscalers. In the collector chart, set clusterRole.clusterMetrics.
+  - A service account that may get, list and watch namespaces, nodes, pods, services, replication controllers, resource quotas, the workloads of apps and batch, and horizontal pod autoscalers.
 parameters:
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
 hostName: cluster
+seriesLabels: {scope: k8sclusterreceiver, attributes: '^k8s[.].+[.]name$'}
+chart:
+  preset: clusterMetrics
+  modes: [cluster]
+  rules:
+    - {group: "", resources: [namespaces, nodes, pods, replicationcontrollers, resourcequotas, services], verbs: [get, list, watch]}
+    - {group: apps, resources: [daemonsets, deployments, replicasets, statefulsets], verbs: [get, list, watch]}
+    - {group: batch, resources: [cronjobs, jobs], verbs: [get, list, watch]}
+    - {group: autoscaling, resources: [horizontalpodautoscalers], verbs: [get, list, watch]}
 config: |
   receivers:
     k8s_cluster/<name>:
       auth_type: serviceAccount
       collection_interval: "[[ .params.interval ]]"
+---
+name: kubernetes-events
+title: Kubernetes events
+summary: Events of the cluster as log records, such as failed scheduling, image pulls and evictions.
+signals: [logs]
+tested: untested
+needs:
+  - Exactly one collector per cluster; each further one reports the same events again. Events from while it restarts are missed.
+  - A service account that may list and watch the events of events.k8s.io.
+parameters:
+  - {name: fieldSelector, type: string, description: "Which events to read, such as type=Warning; empty for all.", default: ""}
+chart:
+  preset: kubernetesEvents
+  modes: [cluster]
+  rules:
+    - {group: events.k8s.io, resources: [events], verbs: [list, watch]}
+config: |
+  receivers:
+    k8sobjects/<name>:
+      auth_type: serviceAccount
+      objects:
+        - name: events
+          group: events.k8s.io
+          mode: watch
+          field_selector: "[[ .params.fieldSelector ]]"
+          # Kubernetes deletes an event after an hour, which would report it again.
+          exclude_watch_type: [DELETED]
 ---
 name: prometheus
 title: Prometheus scrape
@@ -333,6 +408,8 @@ parameters:
   - {name: tls, type: bool, description: Connect with TLS and verify the server's certificate., default: false}
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
 hostName: endpoint
+chart:
+  secrets: [{variable: <NAME>_PASSWORD}]
 config: |
   receivers:
     postgresql/<name>:
@@ -360,6 +437,8 @@ parameters:
   - {name: tls, type: bool, description: Connect with TLS and verify the server's certificate., default: false}
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
 hostName: endpoint
+chart:
+  secrets: [{variable: <NAME>_PASSWORD}]
 config: |
   receivers:
     mysql/<name>:
@@ -384,6 +463,8 @@ parameters:
   - {name: tls, type: bool, description: Connect with TLS and verify the server's certificate., default: false}
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
 hostName: endpoint
+chart:
+  secrets: [{variable: <NAME>_PASSWORD, with: login}]
 config: |
   receivers:
     redis/<name>:

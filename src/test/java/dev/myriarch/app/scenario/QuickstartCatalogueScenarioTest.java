@@ -95,6 +95,15 @@ class QuickstartCatalogueScenarioTest {
 
     @Test
     @Order(1)
+    void helmCommandIsOnlyForFleetsThatPodsJoin() {
+        assertThat(text(server.api().get("/fleets/k8s-gateways/helm-command"), "command"))
+                .contains("presets.kubernetesAttributes.enabled=true", "secretEnv.BACKEND_TOKEN=");
+        assertThat(server.api().status("/fleets/windows-hosts/helm-command")).isEqualTo(422);
+        assertThat(server.api().status("/fleets/nope/helm-command")).isEqualTo(404);
+    }
+
+    @Test
+    @Order(1)
     void previewReportsWhatDoesNotFit() {
         Value missing =
                 server.api()

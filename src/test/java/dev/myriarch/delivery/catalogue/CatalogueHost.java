@@ -101,6 +101,18 @@ final class CatalogueHost implements AutoCloseable {
                                 "metrics: {processors: [resource], receivers:"));
     }
 
+    /**
+     * Keeps an added source of metrics from starting, and leaves its processors in the pipeline.
+     */
+    void receiveOnlyOtlp(String entry) throws IOException {
+        Path file = folder.resolve("gitops/b.yaml");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replaceFirst("receivers: \\[\\w+/" + entry + "]", "receivers: [nop]")
+                        .replaceFirst("(?m)^( +)\\w+/" + entry + ":\n(\\1 .*\n)+", "$1nop: {}\n"));
+    }
+
     /** Sends one data point, whose resource has this attribute. */
     void sendMetric(String key, String value) throws IOException, InterruptedException {
         send(

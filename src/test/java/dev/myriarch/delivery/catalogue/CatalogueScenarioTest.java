@@ -4,6 +4,7 @@ import static dev.myriarch.testing.DebugBackend.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
+import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DebugBackend;
 import dev.myriarch.testing.ListenPorts;
@@ -39,6 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Keeps true what each catalogue entry says about how it is tested. */
 final class CatalogueScenarioTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final String NO_PEERS =
+            "MYRIARCH_TEST_PEERS names no folder with the real collector; scripts/tools/peers builds it";
     private static final String RECORD =
             "{\"body\": {\"stringValue\": \"%s\"}, \"severityNumber\": %d}";
 
@@ -170,11 +173,60 @@ final class CatalogueScenarioTest {
         }
     }
 
+    /** OTLP stands in for the receivers, which need a cluster. */
+    @Test
+    void podsStayDistinctSeriesWhereTheResourceIsDropped(@TempDir Path folder) throws Exception {
+        try (CatalogueHost host = host("prometheus-remote-write", folder)) {
+            String url = "http://" + startPrometheus(host) + "/api/v1/";
+            host.add("kubelet");
+            host.add(
+                    "prometheus-remote-write", "endpoint=" + url + "write", "resourceLabels=false");
+            host.receiveOnlyOtlp("kubelet");
+            host.start();
+            for (String container : List.of("cart-0/app", "cart-0/proxy", "cart-1/app")) {
+                host.send(
+                        "metrics",
+                        """
+                        {"resourceMetrics": [{
+                          "resource": {"attributes": [
+                            {"key": "k8s.pod.name", "value": {"stringValue": "%s"}},
+                            {"key": "k8s.container.name", "value": {"stringValue": "%s"}}]},
+                          "scopeMetrics": [{
+                            "scope": {"name": "github.com/open-telemetry/opentelemetry-collector-contrib/receiver/kubeletstatsreceiver"},
+                            "metrics": [{"name": "used", "gauge": {"dataPoints": [{"asInt": 1, "timeUnixNano": "%d000000"}]}}]}]}]}
+                        """
+                                .formatted(
+                                        container.split("/", 2)[0],
+                                        container.split("/", 2)[1],
+                                        System.currentTimeMillis()));
+            }
+
+            URI query = URI.create(url + "query?query=count(used)");
+            Await.present(
+                    "three series in Prometheus",
+                    LIMIT,
+                    () ->
+                            Await.attempt(() -> read(query))
+                                    .get()
+                                    .filter(body -> body.contains(",\"3\"]")));
+        }
+    }
+
+    @Test
+    void thePipelineTestsOfInitPassStrictly(@TempDir Path folder) {
+        Skip.unless(Supervisor.folder().isPresent(), CatalogueScenarioTest.class, NO_PEERS);
+        String collector =
+                Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR).toString();
+        CommandRun.in(folder, "init", "--kubernetes");
+
+        CommandRun run =
+                CommandRun.in(folder, "test", "gitops", "--strict", "--collector", collector);
+
+        assertThat(run.transcript()).contains("exit code 0", "4 of 4");
+    }
+
     private static CatalogueHost host(String entry, Path folder) {
-        Skip.unless(
-                Supervisor.folder().isPresent(),
-                CatalogueScenarioTest.class,
-                "MYRIARCH_TEST_PEERS names no folder with the real collector; scripts/tools/peers builds it");
+        Skip.unless(Supervisor.folder().isPresent(), CatalogueScenarioTest.class, NO_PEERS);
         Path peers = Supervisor.folder().orElseThrow();
         if (!NEED_LARGE_COLLECTOR.contains(entry)) {
             return new CatalogueHost(folder, peers.resolve(Supervisor.COLLECTOR));

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.Catalogue;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.CatalogueEntry;
+import dev.myriarch.delivery.catalogue.ChartValues;
 import dev.myriarch.delivery.catalogue.InstanceName;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.fleet.blueprint.Finding;
@@ -79,11 +80,12 @@ public final class CatalogueHandlers {
                         .orElseThrow(CatalogueHandlers::noFleet);
         AdditionRequest wanted =
                 new AdditionRequest(
-                        entry,
-                        fleet.blueprint(),
-                        new InstanceName(body.name().orElse(entry.name())),
-                        body.parameters().orElse(Map.of()),
-                        body.pipelines().orElse(List.of()));
+                                entry,
+                                fleet.blueprint(),
+                                new InstanceName(body.name().orElse(entry.name())),
+                                body.parameters().orElse(Map.of()),
+                                body.pipelines().orElse(List.of()))
+                        .fittedTo(snapshot);
         VisibleBlueprints visible = new VisibleBlueprints(snapshot, scope);
         Optional<AgentContext> member = members.apply(snapshot, fleet.name());
         return limiter.take(timedOut ->
@@ -122,6 +124,7 @@ public final class CatalogueHandlers {
                 visible.fleetsBelow(wanted.blueprint()),
                 addition.pipelines(),
                 CatalogueBodies.entry(wanted.entry(), wanted.name()).needs(),
+                ChartValues.of(snapshot, wanted),
                 addition.notes(),
                 addition.yaml(),
                 member.map(found -> found.attributes().getOrDefault("host.name", found.id())),

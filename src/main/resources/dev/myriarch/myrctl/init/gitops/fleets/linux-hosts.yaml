@@ -7,6 +7,9 @@ spec:
   displayName: Linux hosts
   selector:
     matchAttributes: {os.type: linux}
+    # The pods of "myrctl init --kubernetes" report this attribute, and have fleets of their own.
+    matchExpressions:
+      - {key: collector.workload, operator: DoesNotExist}
   blueprint: linux-host
   parameters:
     gatewayEndpoint: gateway.example.com:4317

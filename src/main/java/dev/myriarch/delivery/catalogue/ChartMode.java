@@ -1,0 +1,56 @@
+package dev.myriarch.delivery.catalogue;
+
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A workload of the collector chart. */
+public enum ChartMode {
+    NODE,
+    CLUSTER,
+    GATEWAY;
+
+    /** The attribute in which the pods of a release with several workloads report theirs. */
+    static final String ATTRIBUTE = "collector.workload";
+
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    static Optional<ChartMode> parse(String text) {
+        return Stream.of(values()).filter(mode -> mode.text().equals(text)).findFirst();
+    }
+
+    /** Those that the fleet's selector names. */
+    static List<ChartMode> of(Fleet fleet) {
+        return fleet.match().selector().exactConditions().stream()
+                .filter(condition -> condition.key().equals(ATTRIBUTE))
+                .flatMap(condition -> condition.values().stream())
+                .flatMap(text -> parse(text).stream())
+                .toList();
+    }
+
+    /** Those of the fleets that use or inherit a blueprint. */
+    static List<ChartMode> of(Snapshot snapshot, String blueprint) {
+        return fleets(snapshot, blueprint).stream()
+                .flatMap(fleet -> of(fleet).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Whether the blueprint has fleets, and all of them select pods of the chart. */
+    static boolean runsOnlyInPods(Snapshot snapshot, String blueprint) {
+        List<Fleet> fleets = fleets(snapshot, blueprint);
+        return !fleets.isEmpty() && fleets.stream().noneMatch(fleet -> of(fleet).isEmpty());
+    }
+
+    private static List<Fleet> fleets(Snapshot snapshot, String blueprint) {
+        return snapshot.fleetsByBlueprint().getOrDefault(blueprint, List.of()).stream()
+                .flatMap(name -> snapshot.fleet(name).stream())
+                .toList();
+    }
+}

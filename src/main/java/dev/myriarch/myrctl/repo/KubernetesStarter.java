@@ -1,0 +1,242 @@
+package dev.myriarch.myrctl.repo;
+
+import dev.myriarch.delivery.catalogue.Addition;
+import dev.myriarch.delivery.catalogue.AdditionPlanner;
+import dev.myriarch.delivery.catalogue.AdditionRequest;
+import dev.myriarch.delivery.catalogue.Catalogue;
+import dev.myriarch.delivery.catalogue.ChartCommand;
+import dev.myriarch.delivery.catalogue.ChartMode;
+import dev.myriarch.delivery.catalogue.ChartValues;
+import dev.myriarch.delivery.catalogue.InstanceName;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.model.TimeBudget;
+import dev.myriarch.fleet.gitops.parse.RepositoryParser;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.CanonicalYaml;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.myrctl.cli.CommandException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+
+/**
+ * Builds the files of {@code myrctl init --kubernetes}: it adds catalogue entries to blueprints
+ * that have only pipelines, and derives the Helm values from the same entries. Confined to one run.
+ */
+final class KubernetesStarter {
+    private static final String ROOT = "gitops/";
+    private static final List<String> TESTS = List.of("pod-logs", "pod-metrics", "cluster-metrics");
+
+    private final Settings settings;
+    private final SequencedMap<String, String> objects = new LinkedHashMap<>();
+    private final ChartValues values = new ChartValues();
+
+    /**
+     * @param endpoint where collectors connect; without it, the Helm command asks for it
+     * @param ca PEM certificates
+     */
+    record Settings(
+            Optional<String> endpoint,
+            Optional<String> ca,
+            String cluster,
+            List<AdditionRequest> destinations) {}
+
+    /**
+     * @param files their text, by path
+     */
+    record Result(SequencedMap<String, String> files, ChartCommand command, List<String> notes) {}
+
+    private KubernetesStarter(Settings settings) {
+        this.settings = settings;
+    }
+
+    static Result build(Settings settings) {
+        return new KubernetesStarter(settings).build();
+    }
+
+    private Result build() {
+        for (String signal : List.of("logs", "metrics")) {
+            if (!accepts(signal)) {
+                throw CommandException.trouble(
+                        "no destination accepts %s; add a second --destination, such as %s"
+                                .formatted(
+                                        signal,
+                                        signal.equals("logs")
+                                                ? "loki"
+                                                : "prometheus-remote-write"));
+            }
+        }
+        readObjects();
+        add(
+                ChartMode.NODE,
+                "kubernetes-pod-logs",
+                "kubelet",
+                "host-metrics",
+                "kubernetes-attributes");
+        add(ChartMode.CLUSTER, "kubernetes-cluster", "kubernetes-events");
+        String logsExporter = "";
+        for (AdditionRequest destination : settings.destinations()) {
+            Addition addition = add(ChartMode.GATEWAY, destination);
+            logsExporter =
+                    addition.pipelines().contains("logs") ? exporter(addition) : logsExporter;
+        }
+        SequencedMap<String, String> files = new LinkedHashMap<>();
+        objects.forEach((path, text) -> files.put(ROOT + path, text));
+        for (String test : TESTS) {
+            String path = ROOT + "samples/tests/kubernetes-%s.yaml".formatted(test);
+            files.put(path, template(path));
+        }
+        String gatewayTest = ROOT + "samples/tests/kubernetes-gateway.yaml";
+        files.put(gatewayTest, template(gatewayTest).replace("LOGS_EXPORTER", logsExporter));
+        ChartCommand command = command();
+        files.put(ChartCommand.VALUES_FILE, valuesFile(command));
+        return new Result(files, command, notes());
+    }
+
+    private boolean accepts(String signal) {
+        return settings.destinations().stream()
+                .anyMatch(each -> each.entry().signals().contains(signal));
+    }
+
+    /**
+     * Without a destination for traces there is no pipeline for them, so their senders get an
+     * error.
+     */
+    private void readObjects() {
+        List<String> paths = new ArrayList<>(List.of("blueprints/kubernetes-base.yaml"));
+        for (String folder : List.of("blueprints", "fleets", "samples/agents")) {
+            for (ChartMode mode : ChartMode.values()) {
+                paths.add("%s/kubernetes-%s.yaml".formatted(folder, mode.text()));
+            }
+        }
+        paths.addAll(
+                List.of("policies/kubernetes-agents.yaml", "policies/kubernetes-gateways.yaml"));
+        for (String path : paths) {
+            String text = template(ROOT + path);
+            objects.put(
+                    path,
+                    accepts("traces") ? text : text.replaceFirst(" {8}traces:\n( {10}.*\n)+", ""));
+        }
+    }
+
+    /** Adds sources and processing, and the exporter to the gateways. */
+    private void add(ChartMode mode, String... entries) {
+        for (String entry : entries) {
+            add(mode, request(mode, entry, entry, Map.of()));
+        }
+        add(
+                mode,
+                request(
+                        mode,
+                        "otlp-grpc",
+                        "gateway",
+                        Map.of("endpoint", "${env:MYRIARCH_GATEWAY_HOST}:4317", "tls", "false")));
+    }
+
+    private static AdditionRequest request(
+            ChartMode mode, String entry, String name, Map<String, String> values) {
+        return new AdditionRequest(
+                Catalogue.bundled().entry(entry),
+                "kubernetes-" + mode.text(),
+                new InstanceName(name),
+                values,
+                List.of());
+    }
+
+    private Addition add(ChartMode mode, AdditionRequest typed) {
+        // Parsed and not validated: a pipeline is incomplete until its last entry is added.
+        List<RepositoryFile> files = objects.keySet().stream().map(this::file).toList();
+        Snapshot snapshot =
+                new Snapshot("", RepositoryParser.parse(files, TimeBudget.UNLIMITED).objects());
+        AdditionRequest request = typed.fittedTo(snapshot);
+        Addition addition = AdditionPlanner.plan(snapshot, request);
+        String path = addition.target().meta().origin().file();
+        objects.put(
+                path,
+                new String(
+                        BlueprintFileEdit.apply(file(path), addition).content(),
+                        StandardCharsets.UTF_8));
+        values.add(mode, request);
+        return addition;
+    }
+
+    private RepositoryFile file(String path) {
+        return new RepositoryFile(
+                path, Objects.requireNonNull(objects.get(path)).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String exporter(Addition addition) {
+        Value fragments =
+                YamlReader.read(addition.fragments(), YamlLimits.defaults()).getFirst().toValue();
+        return fragments
+                .elementsOrEmpty()
+                .getFirst()
+                .at("config")
+                .at("exporters")
+                .entriesOrEmpty()
+                .keySet()
+                .iterator()
+                .next();
+    }
+
+    private ChartCommand command() {
+        ChartCommand command = ChartCommand.ofStarter(ChartCommand.VALUES_FILE);
+        values.secrets(ChartMode.GATEWAY)
+                .forEach(variable -> command.secret(ChartMode.GATEWAY, variable));
+        return command;
+    }
+
+    private String valuesFile(ChartCommand command) {
+        String commented =
+                command.text()
+                        .lines()
+                        .map(line -> "#   " + line + "\n")
+                        .collect(Collectors.joining());
+        String text =
+                template(ChartCommand.VALUES_FILE)
+                        .replace("#HELM_COMMAND\n", commented)
+                        .replace(
+                                "SERVER_ENDPOINT",
+                                settings.endpoint().map(KubernetesStarter::scalar).orElse("\"\""))
+                        .replace(
+                                "#CA\n",
+                                settings.ca()
+                                        .map(pem -> "ca:\n  pem: |\n" + pem.indent(4))
+                                        .orElse(""));
+        for (ChartMode mode : ChartMode.values()) {
+            text = text.replace("#NEEDS %s\n".formatted(mode.text()), values.yaml(mode).indent(4));
+        }
+        return text;
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (settings.endpoint().isEmpty()) {
+            notes.add(
+                    "set endpoint in %s, such as wss://myriarch.example.com/v1/opamp"
+                            .formatted(ChartCommand.VALUES_FILE));
+        }
+        if (!accepts("traces")) {
+            notes.add("no destination accepts traces, so the collectors refuse them");
+        }
+        return notes;
+    }
+
+    private String template(String path) {
+        return new String(InitCommand.resource(path), StandardCharsets.UTF_8)
+                .replace("CLUSTER_NAME", scalar(settings.cluster()));
+    }
+
+    /** In quotes where YAML would read a number or a boolean. */
+    private static String scalar(String text) {
+        return new String(CanonicalYaml.write(Value.of(text)), StandardCharsets.UTF_8).strip();
+    }
+}

@@ -1,0 +1,22 @@
+# What all collectors in a cluster share.
+apiVersion: myriarch.dev/v1alpha1
+kind: Blueprint
+metadata:
+  name: kubernetes-base
+spec:
+  displayName: Kubernetes base
+  config:
+    extensions:
+      # Queues and read positions, on the volume that outlives a pod.
+      file_storage/state:
+        directory: ${env:MYRIARCH_STATE_DIRECTORY:-/data/collector-state}
+        create_directory: true
+        # Sets a corrupt file aside, so that the collector starts.
+        recreate: true
+    processors:
+      # The name is an attribute in the Helm values, so several clusters can share these fleets.
+      resource/cluster:
+        attributes:
+          - {key: k8s.cluster.name, action: insert, value: '[[ attrOr "k8s.cluster.name" "unknown" ]]'}
+    service:
+      extensions: [file_storage/state]

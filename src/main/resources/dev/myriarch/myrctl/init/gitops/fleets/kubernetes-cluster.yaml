@@ -1,0 +1,17 @@
+# The pods of workloads.cluster in kubernetes/values.yaml.
+apiVersion: myriarch.dev/v1alpha1
+kind: Fleet
+metadata:
+  name: kubernetes-cluster
+spec:
+  displayName: Kubernetes cluster collector
+  # Wins over a fleet that selects all Linux hosts.
+  priority: 10
+  selector:
+    matchAttributes: {site.type: kubernetes, collector.workload: cluster}
+  blueprint: kubernetes-cluster
+  rollout:
+    configPolicy: kubernetes-agents
+    versionPolicy: kubernetes-agents
+  # Collectors report their throughput and errors to the server, which checks each wave against them.
+  selfTelemetry: {enabled: true}

@@ -1,0 +1,19 @@
+# The pods of workloads.node in kubernetes/values.yaml.
+apiVersion: myriarch.dev/v1alpha1
+kind: Fleet
+metadata:
+  name: kubernetes-node
+spec:
+  displayName: Kubernetes node agents
+  # Wins over a fleet that selects all Linux hosts.
+  priority: 10
+  selector:
+    matchAttributes: {site.type: kubernetes, collector.workload: node}
+  blueprint: kubernetes-node
+  rollout:
+    configPolicy: kubernetes-agents
+    versionPolicy: kubernetes-agents
+  # Collectors report their throughput and errors to the server, which checks each wave against them.
+  selfTelemetry: {enabled: true}
+  # The agent of a node that was removed never returns.
+  offlineRetention: 5m

@@ -1,0 +1,20 @@
+# How a change reaches node agents and cluster collectors.
+apiVersion: myriarch.dev/v1alpha1
+kind: RolloutPolicy
+metadata:
+  name: kubernetes-agents
+spec:
+  displayName: One, then a few, then all
+  waves:
+    - {name: canary, count: 1}
+    - {name: few, percent: 10}
+    - {name: all, percent: 100}
+  maxConcurrent: 50
+  healthWait: 2m
+  failureThreshold:
+    maxFailedPercent: 20
+  onFailure: pause
+  # A failed agent returns to its previous configuration at once, also while the rollout is paused.
+  rollbackFailedAgents: true
+  # The agent of a new node starts on the last good revision.
+  joining: waves

@@ -1,0 +1,135 @@
+package dev.myriarch.myrctl.repo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.myrctl.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class InitKubernetesTest {
+    @TempDir private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--cluster true",
+                "--gateway [fd00::1]:4317",
+                "--destination kafka --param brokers=k:9093 --param sasl=PLAIN",
+                "--destination loki --destination prometheus-remote-write --param lokiEndpoint=http://l/otlp"
+                        + " --param prometheusRemoteWriteEndpoint=http://p/api/v1/write"
+            })
+    void writesAValidFormattedRepositoryOnceBesideThatOfLinuxHosts(String options) {
+        CommandRun init = run("init --kubernetes " + options);
+
+        assertThat(init.exitCode()).as(init.transcript()).isZero();
+        assertThat(run("validate gitops --strict").transcript()).contains("exit code 0");
+        assertThat(run("fmt --check gitops").exitCode()).isZero();
+        assertThat(run("init").exitCode()).isZero();
+        assertThat(run("validate gitops --strict").transcript()).contains("exit code 0");
+        assertThat(run("fix --only catalogue").out()).doesNotContain("fragment");
+        assertThat(run("init --kubernetes").err()).contains("already exists; nothing was written");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--cluster a | need --kubernetes",
+                "--kubernetes --server http://myriarch.example.com | must be like https://",
+                "--kubernetes --server https://ada:hunter2@example.com | must be like https://",
+                "--kubernetes --cluster a/b | --cluster must have",
+                "--kubernetes --destination nginx | nginx is not a destination",
+                "--kubernetes --destination honeycom | honeycomb",
+                "--kubernetes --destination otlp-http | needs a value for endpoint",
+                "--kubernetes --destination otlp-http --param endpoint=https://a:hunter2@b | contains a password",
+                "--kubernetes --destination loki --param endpoint=http://l/otlp | no destination accepts metrics",
+                "--kubernetes --destination loki --destination honeycomb --param endpoint=x | prefix it",
+                "--kubernetes --destination honeycomb --gateway a:1 | either --gateway or --destination",
+                "--kubernetes --param tls=false | --param needs --destination",
+                "--kubernetes --ca-file missing.pem | cannot be read",
+                "--kubernetes --ca-file key.pem | must hold only certificates",
+                "--kubernetes --ca-file text.pem | is not a PEM file"
+            })
+    void writesNothingForAWrongOption(String options, String message) {
+        CommandRun.write(folder, "key.pem", "-----BEGIN PRIVATE KEY-----\nhunter2\n");
+        CommandRun.write(folder, "text.pem", "hunter2\n");
+
+        CommandRun init = run("init new " + options);
+
+        assertThat(init.exitCode()).isEqualTo(2);
+        assertThat(init.err()).contains(message).doesNotContain("hunter2");
+        assertThat(folder.resolve("new")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://a.example.com:8443/fleet/, wss://a.example.com:8443/fleet/v1/opamp",
+        "wss://a.example.com/agents, wss://a.example.com/agents"
+    })
+    void theValuesNameTheServersEndpoint(String server, String endpoint) throws IOException {
+        run("init --kubernetes --server " + server);
+
+        assertThat(Files.readAllLines(folder.resolve("kubernetes/values.yaml")))
+                .contains("endpoint: " + endpoint);
+    }
+
+    @Test
+    void withoutADestinationForTracesNoCollectorAcceptsThem() {
+        CommandRun init =
+                run(
+                        "init --kubernetes --destination loki --destination prometheus-remote-write --param lokiEndpoint=http://l/otlp"
+                                + " --param prometheusRemoteWriteEndpoint=http://p/api/v1/write");
+
+        assertThat(init.out()).contains("no destination accepts traces");
+        assertThat(run("render gitops --sample kubernetes-node").out())
+                .contains("metrics:")
+                .doesNotContain("traces:");
+        assertThat(run("render gitops --sample kubernetes-gateway").out())
+                .contains("collector: gateway");
+    }
+
+    @Test
+    void aPodWinsOverTheLinuxFleetOfAnEarlierRelease() {
+        run("init --kubernetes");
+        CommandRun.object(
+                folder,
+                "gitops/old.yaml",
+                "Fleet",
+                "old",
+                "blueprint: kubernetes-node\nselector: {matchAttributes: {os.type: linux}}");
+
+        assertThat(run("match gitops --sample kubernetes-gateway").out())
+                .startsWith("fleet kubernetes-gateway matches");
+    }
+
+    @Test
+    void addPrintsTheValuesForTheWorkloadOfTheBlueprint() {
+        run("init --kubernetes");
+        run("init");
+
+        assertThat(run("add kubernetes-attributes --blueprint kubernetes-gateway").out())
+                .containsPattern(
+                        "workloads:\n +gateway:\n +presets:\n(.*#.*\n)+ +kubernetesAttributes: \\{enabled: true}");
+        assertThat(run("add new-relic --blueprint kubernetes-gateway").out())
+                .contains("NEW_RELIC_LICENSE_KEY: \"\"");
+        assertThat(run("add kubernetes-events --blueprint kubernetes-node").out())
+                .contains("belongs in the chart's cluster workload")
+                .doesNotContain("kubernetesEvents: {");
+        assertThat(run("add host-metrics --blueprint linux-host").out()).doesNotContain("Helm");
+        assertThat(run("render gitops --sample linux").out())
+                .contains("network:")
+                .doesNotContain("root_path");
+        assertThat(run("add kubelet --blueprint linux-host").out())
+                .contains("kubeletMetrics: {enabled: true}");
+    }
+
+    private CommandRun run(String line) {
+        return CommandRun.in(folder, line.split(" "));
+    }
+}
