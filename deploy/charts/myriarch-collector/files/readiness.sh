@@ -15,7 +15,7 @@ awk '/^[^ ]/ { inside = ($0 == "receivers:"); next }
   inside && !indent { indent = match($0, /[^ ]/) }
   inside && match($0, /[^ ]/) == indent && $1 !~ /^nop[:\/]/ { found = 1 }
   END { exit !found }' "$state/effective.yaml" 2>/dev/null ||
-  unready "the collector has no configuration: no fleet selects this pod, the server is unreachable, or the configuration is invalid; see the agent in myriarch, or this pod's log"
+  unready "the collector has no configuration: no fleet matches this pod, the server is unreachable, or the configuration is invalid; see the agent in myriarch, or this pod's log"
 
 # The brackets keep the grep of another probe from matching.
 grep -qs -- "$state/effective[.]yaml" "$proc"/[0-9]*/cmdline ||

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,13 +100,24 @@ final class ChildService implements HostService, ServiceHealth.Running {
      * which the next one needs.
      */
     private void endCollectors() {
-        ProcessHandle.allProcesses()
+        collectors().forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Not the short runs that validate a configuration or list components. */
+    boolean runsCollector() {
+        return collectors()
+                .flatMap(each -> each.info().arguments().stream())
+                .flatMap(Stream::of)
+                .anyMatch(argument -> argument.endsWith(File.separator + "effective.yaml"));
+    }
+
+    private Stream<ProcessHandle> collectors() {
+        return ProcessHandle.allProcesses()
                 .filter(each ->
                         each.info()
                                 .command()
                                 .filter(program -> program.startsWith(collectors))
-                                .isPresent())
-                .forEach(ProcessHandle::destroyForcibly);
+                                .isPresent());
     }
 
     /** Waits for ends that nobody asked for, as long as the child is wanted. */

@@ -8,6 +8,7 @@ import dev.myriarch.updater.settings.ContainerRules;
 import dev.myriarch.updater.settings.UpdateRules;
 import dev.myriarch.updater.settings.UpdaterSettings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -64,9 +65,17 @@ public final class ContainerHost implements AutoCloseable {
                         versions.activeProgram(),
                         InstantSource.system(),
                         surrender);
+        CollectorReadiness collector =
+                new CollectorReadiness(
+                        Path.of("/proc"),
+                        settings.update().service().stateDir(),
+                        service::runsCollector);
         HealthPage page =
                 HealthPage.open(
-                        rules.healthListen(), alive, () -> changing.get().or(service::problem));
+                        rules.healthListen(),
+                        alive,
+                        () -> changing.get().or(service::problem),
+                        collector::problem);
         SignalRelay.install(service::signal);
         return new ContainerHost(
                 service,
