@@ -21,9 +21,9 @@ ca: {configMap: "", key: ca.crt, pem: ""}
 clientCertificate: {secret: ""}
 
 preflight:
-  # Refuses to begin while one of those Secrets or the ConfigMap is missing. False also skips the fleet check.
+  # Rejects the installation while one of those Secrets or the ConfigMap is missing. False also skips the fleet check.
   enabled: true
-  # Before the first installation, a pod asks the server whether a fleet selects the workload. If none does:
+  # Before a workload is created, a pod asks the server whether a fleet matches it. If none does:
   # warn prints the reason, and fail waits 90 seconds for one, then ends the installation. skip does not ask.
   fleet: warn
 

@@ -1,5 +1,5 @@
 # shellcheck shell=dash
-# Asks the server whether a fleet selects the pods that Helm is about to create. COMMAND is a supervisor that is
+# Asks the server whether a fleet matches the pods that Helm is about to create. COMMAND is a supervisor that is
 # configured for the server's dry run, so the question has the pods' attributes, token and certificates.
 # Usage: sh fleet-check.sh warn|fail WORKLOAD COMMAND...
 policy=$1 workload=$2
@@ -10,14 +10,15 @@ answered='dry run: |Failed to connect|invalid response from server'
 # Sets answer to what the server says, or to the supervisor's last error.
 ask() {
   local supervisor waited=0
-  "$@" >$log 2>&1 &
+  : >$log
+  "$@" >>$log 2>&1 &
   supervisor=$!
   while [ $waited -lt 60 ] && kill -0 $supervisor 2>/dev/null && ! grep -qE "$answered" $log; do
     sleep 1
     waited=$((waited + 1))
   done
   answer=$(sed -n 's/.*"dry run: \([^"]*\)".*/\1/p' $log | head -n 1)
-  [ -n "$answer" ] || answer="the server gave no answer: $({ grep -E "$answered" $log || tail -n 1 $log; } |
+  [ -n "$answer" ] || answer="the server gave no response: $({ grep -E "$answered" $log || tail -n 1 $log; } |
     sed 's/^{.*"msg":"//; s/,"stacktrace":.*//; s/","error":"/: /; s/"}\{0,1\}$//; s/\\"/"/g; q')"
   kill -INT $supervisor 2>/dev/null
   wait $supervisor
@@ -28,8 +29,8 @@ deadline=$(($(date +%s) + 90))
 while :; do
   ask "$@"
   case $answer in
-    'a fleet selects'*)
-      echo "$workload: a fleet selects its pods"
+    'a fleet matches'*)
+      echo "$workload: a fleet matches its pods"
       exit 0
       ;;
     *'server: 404'*)
@@ -41,12 +42,14 @@ while :; do
   sleep 5
 done
 
-echo "$workload: its pods cannot become ready, and --wait cannot succeed: $answer"
 case $answer in
   *fleet*)
-    echo "Push one fleet whose selector matches these attributes:"
-    sed -n '/non_identifying_attributes:/,/^storage:/s/^      /  /p' /etc/collector/config/supervisor.yaml | grep -vF '{env:'
+    advice="Push one fleet whose selector matches some of: $(sed -n '/non_identifying_attributes:/,/^storage:/{
+      /{env:/d; s/"//g; s/^      \([^ ]*\): /\1=/p
+    }' /etc/collector/config/supervisor.yaml | awk '{ printf "%s%s", (NR > 1 ? ", " : ""), $0 }')"
     ;;
-  *) echo "Check the values endpoint, token, ca and clientCertificate, and the server's Git source." ;;
+  *) advice="Check the values endpoint, token, ca and clientCertificate, and the server's Git source" ;;
 esac
+# One line, because Helm quotes the log.
+echo "$workload: its pods cannot become ready, and --wait cannot succeed: $answer. $advice"
 [ "$policy" = warn ]

@@ -42,7 +42,7 @@
 {{- end }}
 
 {{/*
-Refuses values that would do nothing in the workload's mode, or report the same data several times. Takes the workload
+Rejects values that would do nothing in the workload's mode, or report the same data several times. Takes the workload
 and the path of its values.
 */}}
 {{- define "collector.checkMode" -}}

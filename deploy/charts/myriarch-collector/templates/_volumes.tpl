@@ -40,7 +40,7 @@
   emptyDir: {sizeLimit: 1Gi}
 {{- end }}
 
-{{/* The read-only mounts of the node's folders, as a list. The volume host-root is /; the others keep their path. */}}
+{{/* The read-only mounts of the node's directories, as a list. The volume host-root is /; the others keep their path. */}}
 {{- define "collector.hostMounts" -}}
 {{- if eq .Values.mode "node" }}
 {{- $presets := include "collector.presets" . | splitList " " }}
@@ -78,7 +78,7 @@
 {{- if eq .Values.mode "node" }}
 - name: data
   {{- with .Values.storage.hostPath }}
-  # Two workloads with one folder would be one collector to the server.
+  # Two workloads with one directory would be one collector to the server.
   hostPath: {path: {{ . }}/{{ $.Release.Namespace }}/{{ $.Release.Name }}{{ with $.Workload }}_{{ . }}{{ end }}, type: DirectoryOrCreate}
   {{- else }}
   emptyDir: {sizeLimit: {{ .Values.storage.size }}}

@@ -2,7 +2,7 @@
 labels: {{- include "collector.labels" . | nindent 2 }}
 {{- if .FleetCheck }}
 annotations:
-  helm.sh/hook: pre-install
+  helm.sh/hook: pre-install,pre-upgrade
   helm.sh/hook-weight: "-1"
   helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded,hook-failed
 {{- end }}

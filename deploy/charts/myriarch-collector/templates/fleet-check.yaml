@@ -3,7 +3,9 @@ Helm's --wait says only that pods are not ready, so this pod asks the server bef
 It needs nothing of the node, and does not wait for Secrets of variables that are created later.
 */}}
 {{- define "collector.fleetCheck" -}}
-{{- if (.Values.readiness).enabled }}
+{{- /* Also in an upgrade, which is what repeats a failed installation. */}}
+{{- $kind := eq .Values.mode "node" | ternary "DaemonSet" "StatefulSet" }}
+{{- if and (.Values.readiness).enabled (not (lookup "apps/v1" $kind .Release.Namespace (include "collector.name" .))) }}
 {{- $_ := set . "FleetCheck" true }}
 {{- $_ = set .Values.updater "enabled" false }}
 {{- range concat (.Values.env | default list) (.Values.envFrom | default list) }}
@@ -21,7 +23,7 @@ metadata:
     {{- include "collector.labels" . | nindent 4 }}
     {{- merge (dict "sidecar.istio.io/inject" "false") (.Values.podLabels | default dict) | toYaml | nindent 4 }}
   annotations:
-    helm.sh/hook: pre-install
+    helm.sh/hook: pre-install,pre-upgrade
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
     # Like Istio's, this proxy would keep the pod from ending.
@@ -56,6 +58,6 @@ spec:
 
 {{/* Only a cluster lists kinds. The output of "helm template" may be applied as it is, so it has no hooks. */}}
 {{- $seesCluster := .Capabilities.APIVersions.Has "v1/Pod" }}
-{{- if and $seesCluster .Release.IsInstall .Values.preflight.enabled (has .Values.preflight.fleet (list "warn" "fail")) }}
+{{- if and $seesCluster .Values.preflight.enabled (has .Values.preflight.fleet (list "warn" "fail")) }}
 {{- include "collector.each" (list . "collector.fleetCheck") }}
 {{- end }}

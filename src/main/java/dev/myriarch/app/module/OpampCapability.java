@@ -119,6 +119,7 @@ public final class OpampCapability implements Capability {
                         core.stores().inventory().agents(),
                         new UpdaterLinkStorePg(core.database()),
                         core.repository().assignment(),
+                        core.repository().assignment()::match,
                         core.stores().repository().rendered(),
                         this::managesBridges,
                         packages(),

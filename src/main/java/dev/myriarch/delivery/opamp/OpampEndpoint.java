@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /**
  * The OpAMP path: a POST of protobuf is a poll, everything else has to be a WebSocket handshake.
- * Thread-safe.
+ * Polls of the path below it are a {@link DryRun}. Thread-safe.
  */
 final class OpampEndpoint implements HttpHandler {
     private static final String PROTOBUF = "application/x-protobuf";
@@ -67,13 +67,15 @@ final class OpampEndpoint implements HttpHandler {
          * @param isHeartbeat of an agent that has a session, which needs no database
          */
         ServerToAgent poll(CredentialWatch.Poll poll, AgentToServer message, boolean isHeartbeat);
+
+        ServerToAgent dryRun(Peer peer, AgentToServer message);
     }
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             String method = exchange.getRequestMethod();
-            if (!isExactPath(exchange)) {
+            if (!isExactPath(exchange) && !isDryRun(exchange)) {
                 PlainHttp.refuse(exchange, 404, "there is nothing below the OpAMP path");
             } else if (method.equals("POST")) {
                 if (isProtobuf(exchange)) {
@@ -153,7 +155,7 @@ final class OpampEndpoint implements HttpHandler {
                 }
                 Outcome outcome;
                 try (PeerMemory.Turn _ = turn.get()) {
-                    outcome = serve(client, poll, bytes);
+                    outcome = serve(client, poll, bytes, isDryRun(exchange));
                 }
                 switch (outcome) {
                     case Outcome.Delayed(Admission.Verdict.Refused refused) ->
@@ -174,7 +176,8 @@ final class OpampEndpoint implements HttpHandler {
         record Delayed(Admission.Verdict.Refused refused) implements Outcome {}
     }
 
-    private Outcome serve(InetAddress client, CredentialWatch.Poll poll, byte[] bytes) {
+    private Outcome serve(
+            InetAddress client, CredentialWatch.Poll poll, byte[] bytes, boolean isDryRun) {
         MessageCodec.Decoded decoded = MessageCodec.readPlain(bytes);
         Optional<AgentId> agent =
                 decoded instanceof MessageCodec.Decoded.Message(AgentToServer message)
@@ -191,6 +194,9 @@ final class OpampEndpoint implements HttpHandler {
                 yield new Outcome.Answer(
                         400, ServerMessages.badRequest(ByteString.EMPTY, reason).toByteArray());
             }
+            case MessageCodec.Decoded.Message(AgentToServer message) when isDryRun ->
+                    new Outcome.Answer(
+                            200, conversations.dryRun(poll.peer(), message).toByteArray());
             case MessageCodec.Decoded.Message(AgentToServer message) -> {
                 long since = System.nanoTime();
                 boolean isHeartbeat =
@@ -223,6 +229,12 @@ final class OpampEndpoint implements HttpHandler {
     /** A context is asked for everything below its path as well. */
     private static boolean isExactPath(HttpExchange exchange) {
         return exchange.getHttpContext().getPath().equals(exchange.getRequestURI().getRawPath());
+    }
+
+    private static boolean isDryRun(HttpExchange exchange) {
+        return exchange.getRequestMethod().equals("POST")
+                && (exchange.getHttpContext().getPath() + DryRun.PATH)
+                        .equals(exchange.getRequestURI().getRawPath());
     }
 
     private static boolean isProtobuf(HttpExchange exchange) {

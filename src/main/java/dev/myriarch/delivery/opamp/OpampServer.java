@@ -350,6 +350,11 @@ public final class OpampServer implements AutoCloseable {
                             .work(wire.getSerializedSize(), () -> answer(poll, wire));
         }
 
+        @Override
+        public ServerToAgent dryRun(Peer peer, AgentToServer message) {
+            return new DryRun(mapper, ports.inventory().fleets()).answer(peer, message);
+        }
+
         private ServerToAgent answer(CredentialWatch.Poll poll, AgentToServer wire) {
             if (poll.hasEnded()) {
                 return ServerMessages.badRequest(wire.getInstanceUid(), CredentialWatch.ENDED);

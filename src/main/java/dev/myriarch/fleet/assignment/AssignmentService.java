@@ -126,6 +126,16 @@ public final class AssignmentService implements AgentAssigner {
                                 isOver));
     }
 
+    /**
+     * Whether a fleet of the active revision matches an agent that has not registered; nothing is
+     * rendered or stored. Empty while there is no revision.
+     */
+    public Optional<AssignmentDecider.Result> match(
+            Map<String, String> attributes, Map<String, String> tokenLabels) {
+        return snapshot.current()
+                .map(current -> HostMatcher.of(current, attributes, tokenLabels).result());
+    }
+
     /** Which revision an agent gets, and why. Empty when no fleet configures it. */
     public Optional<RevisionChoice> choice(Agent agent) {
         Assignment now = agent.assignment();

@@ -29,6 +29,14 @@ public final class HostMatcher {
         return snapshot.match(view);
     }
 
+    AssignmentDecider.Result result() {
+        return switch (match()) {
+            case FleetMatcher.Match.Member _ -> AssignmentDecider.Result.ASSIGNED;
+            case FleetMatcher.Match.Ambiguous _ -> AssignmentDecider.Result.AMBIGUOUS;
+            case FleetMatcher.Match.Unassigned _ -> AssignmentDecider.Result.UNASSIGNED;
+        };
+    }
+
     /**
      * For a host without a fleet: the fleet that almost matches, and the reason why it does not.
      */

@@ -99,6 +99,7 @@ public final class FleetHarness implements AutoCloseable {
                                 reads,
                                 new UpdaterLinkStorePg(grouped),
                                 assignment,
+                                assignment::match,
                                 rendered,
                                 _ -> false,
                                 StoredPackages.ports(grouped),

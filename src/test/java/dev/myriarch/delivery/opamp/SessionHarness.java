@@ -139,6 +139,7 @@ public final class SessionHarness implements AutoCloseable {
                                     assign(read.id());
                                     return Optional.empty();
                                 },
+                                (_, _) -> Optional.empty(),
                                 this::find,
                                 _ -> isBridgeManaged(),
                                 StoredPackages.ports(database),

@@ -58,6 +58,8 @@ public final class TestReplica implements AutoCloseable {
     /** Evaluates nobody at first. */
     volatile Consumer<AgentId> assigner = _ -> {};
 
+    volatile OpampPorts.FleetLookup fleets = (_, _) -> Optional.empty();
+
     final HttpClient client = HttpClient.newHttpClient();
     private final ThreadHttpServer http;
     private final ExecutorService pushes = Executors.newVirtualThreadPerTaskExecutor();
@@ -101,6 +103,7 @@ public final class TestReplica implements AutoCloseable {
                                             assigner.accept(read.id());
                                             return Optional.empty();
                                         },
+                                        (attributes, labels) -> fleets.match(attributes, labels),
                                         hash -> Optional.ofNullable(rendered.get(hash)),
                                         _ -> false,
                                         StoredPackages.ports(database),

@@ -9,6 +9,7 @@ import dev.myriarch.distribution.artifact.Relays;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.agent.UpdaterLinkStore;
 import dev.myriarch.fleet.assignment.AgentAssigner;
+import dev.myriarch.fleet.assignment.AssignmentDecider;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.lib.base.Transactions;
 import dev.myriarch.lib.metrics.MetricRegistry;
@@ -22,6 +23,7 @@ import dev.myriarch.platform.cluster.EventBus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
@@ -58,6 +60,7 @@ public record OpampPorts(
             AgentStore store,
             UpdaterLinkStore links,
             AgentAssigner assigner,
+            FleetLookup fleets,
             RenderedConfigs rendered,
             BridgePolicy bridges,
             Packages packages,
@@ -65,7 +68,7 @@ public record OpampPorts(
             BooleanSupplier readOnly) {
         public Inventory with(RenderedConfigs others) {
             return new Inventory(
-                    store, links, assigner, others, bridges, packages, audited, readOnly);
+                    store, links, assigner, fleets, others, bridges, packages, audited, readOnly);
         }
     }
 
@@ -87,6 +90,13 @@ public record OpampPorts(
     @FunctionalInterface
     public interface Bundles {
         Optional<byte[]> find(ArtifactId artifact);
+    }
+
+    /** Whether a fleet would match an agent; empty while there is no revision. */
+    @FunctionalInterface
+    public interface FleetLookup {
+        Optional<AssignmentDecider.Result> match(
+                Map<String, String> attributes, Map<String, String> tokenLabels);
     }
 
     /** Whether a fleet opts in to configure Bridges; a failure locks the Bridge. */
