@@ -5,6 +5,11 @@ export KUBECONFIG=$work/kubeconfig
 
 start_control_plane() {
   openssl genrsa -out accounts.key 2048
+  # The CA of the kubelet's certificate, which is also the API server's as the kubelet's client.
+  local new=(openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90)
+  "${new[@]}" -subj /CN=cluster -keyout cluster-ca.key -out cluster-ca.crt 2>openssl.log
+  "${new[@]}" -subj /O=system:masters/CN=node-1 -keyout node.key -out node.crt -CA cluster-ca.crt -CAkey cluster-ca.key \
+    -addext "subjectAltName=IP:$address" -addext basicConstraints=CA:FALSE 2>openssl.log
   echo 'secret,admin,1,"system:masters"' >tokens.csv
   cat >"$KUBECONFIG" <<END
 clusters: [{name: check, cluster: {server: "https://$address:6443", insecure-skip-tls-verify: true}}]
@@ -16,10 +21,12 @@ END
   daemon etcd --data-dir /run/etcd
   daemon kube-apiserver --etcd-servers=http://127.0.0.1:2379 --advertise-address=$address --cert-dir=certificates \
     --service-account-issuer=https://localhost --service-account-{,signing-}key-file=accounts.key \
-    --service-cluster-ip-range=10.96.0.0/24 --authorization-mode=RBAC --token-auth-file=tokens.csv
+    --service-cluster-ip-range=10.96.0.0/24 --authorization-mode=RBAC --token-auth-file=tokens.csv \
+    --kubelet-client-certificate=node.crt --kubelet-client-key=node.key
   await "the API server is ready" curl -fsSk https://$address:6443/readyz
+  cat certificates/apiserver.crt cluster-ca.crt >root-ca.crt
   daemon kube-controller-manager --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 \
-    --service-account-private-key-file=accounts.key --root-ca-file=certificates/apiserver.crt
+    --service-account-private-key-file=accounts.key --root-ca-file=root-ca.crt
   daemon kube-scheduler --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0
 }
 
@@ -42,8 +49,10 @@ END
   cat >kubelet.yaml <<END
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
-authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
-authorization: {mode: AlwaysAllow}
+authentication: {anonymous: {enabled: false}, webhook: {enabled: true}, x509: {clientCAFile: $work/cluster-ca.crt}}
+authorization: {mode: Webhook}
+tlsCertFile: $work/node.crt
+tlsPrivateKeyFile: $work/node.key
 clusterDNS: [$address]
 clusterDomain: cluster.local
 failSwapOn: false

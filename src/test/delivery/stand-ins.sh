@@ -39,8 +39,9 @@ supervisor_image() {
   image_of images/supervisor "$1" '{"User":"opampsupervisor","Env":["PATH=/usr/local/bin:/bin"],"Entrypoint":["opampsupervisor"]}'
 }
 
+# $2 is another collector of scripts/tools/peers than the smallest.
 collector_image() {
-  install -D "$peers/otelcol-0.164.0" images/collector/otelcol-contrib
+  install -D "$peers/${2:-otelcol-0.164.0}" images/collector/otelcol-contrib
   install -D -m 644 {,images/collector}/etc/ssl/certs/ca-certificates.crt
   image_of images/collector "$1" '{"User":"10001:10001","Entrypoint":["/otelcol-contrib"]}'
 }
