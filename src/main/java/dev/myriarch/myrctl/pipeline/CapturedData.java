@@ -68,15 +68,18 @@ record CapturedData(List<Entry> entries, List<String> texts) {
         return entries.stream().map(Entry::readable).toList();
     }
 
-    /** The records that match, or else the texts outside of records that do. */
+    List<Value> matching(Value pattern) {
+        return entries.stream()
+                .filter(each ->
+                        RecordPatterns.isFound(pattern, each.readable())
+                                || RecordPatterns.isFound(pattern, each.encoded()))
+                .map(Entry::readable)
+                .toList();
+    }
+
+    /** For negative assertions: the records that match, or else the texts outside of them. */
     List<Value> find(Value pattern) {
-        List<Value> records =
-                entries.stream()
-                        .filter(each ->
-                                RecordPatterns.isFound(pattern, each.readable())
-                                        || RecordPatterns.isFound(pattern, each.encoded()))
-                        .map(Entry::readable)
-                        .toList();
+        List<Value> records = matching(pattern);
         return records.isEmpty() && pattern instanceof Value.Text(String text)
                 ? texts.stream().filter(each -> each.contains(text)).map(Value::of).toList()
                 : records;

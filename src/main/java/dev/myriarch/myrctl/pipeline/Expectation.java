@@ -48,7 +48,7 @@ public record Expectation(
                                     listed(records)));
         }
         for (Value pattern : contains) {
-            if (output.find(pattern).isEmpty()) {
+            if (output.matching(pattern).isEmpty()) {
                 failures.add(
                         "%s got no record with %s\n%s"
                                 .formatted(

@@ -97,7 +97,7 @@ record NegativeAssertions(Expectation expectation, CapturedData input, CapturedD
             }
         }
         for (Value pattern : expectation.contains()) {
-            if (!output.find(pattern).isEmpty()) {
+            if (!output.matching(pattern).isEmpty()) {
                 Field.all(pattern)
                         .filter(Field::isNull)
                         .forEach(field ->
@@ -172,7 +172,7 @@ record NegativeAssertions(Expectation expectation, CapturedData input, CapturedD
     /** One record without the field satisfies {@code contains}, whatever the others have. */
     private Optional<String> absent(Value pattern, Field field) {
         Optional<Field> kept =
-                output.find(withoutNulls(pattern)).stream()
+                output.matching(withoutNulls(pattern)).stream()
                         .flatMap(Field::all)
                         .filter(each -> !each.isNull() && isFormOf(each, field))
                         .filter(each ->

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,26 @@ public record PipelineOutput(
                                 .warnings(!inputs.unread().isEmpty()));
             }
         }
+        exporters.keySet().stream()
+                .filter(name ->
+                        test.expectations().stream()
+                                .noneMatch(each -> each.exporter().equals(name)))
+                .forEach(name -> warnings.addAll(forbiddenTexts(name, test)));
         return warnings;
+    }
+
+    /** A pipeline that is added later can pass on what the tested one removes. */
+    private List<String> forbiddenTexts(String untested, PipelineCase test) {
+        return test.expectations().stream()
+                .flatMap(each -> each.notContains().stream())
+                .distinct()
+                .filter(pattern ->
+                        pattern instanceof Value.Text
+                                && !of(untested).captured().find(pattern).isEmpty())
+                .map(pattern ->
+                        "%s gets %s, which notContains forbids for another exporter; add %1$s to expect"
+                                .formatted(untested, Json.write(pattern)))
+                .toList();
     }
 
     /** The content of the test's golden file; empty when it asks for none. */

@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -40,13 +41,15 @@ final class NegativeAssertionsTest {
         return request("resourceLogs: [{scopeLogs: [{logRecords: [%s]}]}]".formatted(records));
     }
 
-    private static Expectation expectation(String assertions) {
+    private static PipelineCase test(String expect) {
         return new PipelineCaseReader("t.yaml", _ -> "")
                 .read(
-                        "{sample: s, input: {receiver: r, lines: x}, expect: {out: {%s}}}"
-                                .formatted(assertions))
-                .expectations()
-                .getFirst();
+                        "{sample: s, input: {receiver: r, lines: x}, expect: {%s}}"
+                                .formatted(expect));
+    }
+
+    private static Expectation expectation(String assertions) {
+        return test("out: {%s}".formatted(assertions)).expectations().getFirst();
     }
 
     /** The failures and the warnings. */
@@ -143,6 +146,33 @@ final class NegativeAssertionsTest {
                 .singleElement()
                 .asString()
                 .contains("an input is not read", "add count: 1");
+    }
+
+    @Test
+    void textThatReachesAnUntestedExporterIsReported() {
+        PipelineOutput output =
+                new PipelineOutput(
+                        Map.of(
+                                "out", new PipelineOutput.Exported(List.of(), 0, logs(MASKED)),
+                                "raw", new PipelineOutput.Exported(List.of(), 0, logs(LOGIN))),
+                        List.of(),
+                        List.of(),
+                        new PipelineOutput.Inputs(logs(LOGIN), List.of(), List.of()));
+
+        assertThat(output.warnings(test("out: {notContains: hunter2}")))
+                .singleElement()
+                .asString()
+                .startsWith("raw gets \"hunter2\"");
+        assertThat(output.warnings(test("out: {notContains: hunter2}, raw: {count: 1}"))).isEmpty();
+    }
+
+    @Test
+    void containsNeedsARecord() {
+        CapturedData noPoints =
+                request(
+                        "resourceMetrics: [{scopeMetrics: [{metrics: [{name: load, gauge: {}}]}]}]");
+
+        assertThat(expectation("contains: load").failures(noPoints)).hasSize(1);
     }
 
     @Test
