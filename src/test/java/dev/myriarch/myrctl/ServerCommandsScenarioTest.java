@@ -362,7 +362,7 @@ class ServerCommandsScenarioTest {
             assertThat(process.waitFor()).as(said).isZero();
             assertThat(said)
                     .contains("OK: signed, and not changed since", "looks good")
-                    .contains("OK: intact entries: ");
+                    .contains("OK: signed at ", "the whole log");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
