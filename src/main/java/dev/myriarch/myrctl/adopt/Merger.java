@@ -5,7 +5,6 @@ import dev.myriarch.myrctl.adopt.CommentedNode.Noted;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,9 +55,7 @@ final class Merger {
      */
     private void place(List<String> path, Map<Integer, Noted> variants) {
         Noted first = variants.values().iterator().next();
-        Set<Value> values = new LinkedHashSet<>();
-        variants.values().forEach(each -> values.add(each.value()));
-        if (values.size() == 1 && !path.isEmpty()) {
+        if (!path.isEmpty() && isSame(variants)) {
             put(variants.keySet(), path, first);
         } else if (all(variants, CommentedNode.Group.class)) {
             if (!path.isEmpty()) {
@@ -70,13 +67,20 @@ final class Merger {
             if (common.isPresent()) {
                 put(variants.keySet(), path, common.get());
             } else {
-                placeByStructure(path, variants, values.size());
+                placeByStructure(path, variants);
             }
         }
     }
 
+    /** Holds two values at a time: a copy of every configuration would double the memory. */
+    private static boolean isSame(Map<Integer, Noted> variants) {
+        Value first = variants.values().iterator().next().value();
+        return variants.values().stream().allMatch(each -> each.value().equals(first));
+    }
+
     /** One host with a longer list must not cost each of the other hosts a fragment. */
-    private void placeByStructure(List<String> path, Map<Integer, Noted> variants, int distinct) {
+    private void placeByStructure(List<String> path, Map<Integer, Noted> variants) {
+        long distinct = variants.values().stream().map(Noted::value).distinct().count();
         Map<Object, Map<Integer, Noted>> byStructure = new LinkedHashMap<>();
         variants.forEach((number, each) ->
                 byStructure
@@ -169,7 +173,7 @@ final class Merger {
 
     private static boolean isCommon(List<String> path, Map<Integer, Noted> variants) {
         Noted first = variants.values().iterator().next();
-        if (variants.values().stream().allMatch(each -> each.value().equals(first.value()))) {
+        if (isSame(variants)) {
             return true;
         }
         if (all(variants, CommentedNode.Leaf.class) || isListParameter(path, variants)) {
@@ -219,7 +223,7 @@ final class Merger {
 
     private Noted withParameters(List<String> path, Map<Integer, Noted> variants) {
         Noted first = variants.values().iterator().next();
-        if (variants.values().stream().allMatch(each -> each.value().equals(first.value()))) {
+        if (isSame(variants)) {
             return first;
         }
         if (all(variants, CommentedNode.Leaf.class) || isListParameter(path, variants)) {
