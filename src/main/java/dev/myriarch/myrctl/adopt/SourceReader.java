@@ -27,7 +27,8 @@ public final class SourceReader {
 
     private final String file;
     private final String text;
-    private final Workloads workloads;
+    private final Workloads own;
+    private final Workloads nearby;
     private final List<Source> found = new ArrayList<>();
     private final List<String> otherKinds = new ArrayList<>();
     private int valueCount;
@@ -39,27 +40,45 @@ public final class SourceReader {
      */
     public record Result(List<Source> sources, String reason, boolean isHelmValues) {}
 
-    private SourceReader(String file, String text, List<YamlNode.MappingNode> documents) {
+    private SourceReader(String file, String text, Workloads own, Workloads nearby) {
         this.file = file;
         this.text = text;
-        this.workloads =
-                new Workloads(
-                        documents.stream()
-                                .filter(each -> !kind(each).isEmpty())
-                                .<Value>map(YamlNode.MappingNode::toValue)
-                                .toList());
+        this.own = own;
+        this.nearby = nearby;
+    }
+
+    /** Reads a file that stands alone. */
+    public static Result read(String file, byte[] content) {
+        return read(file, content, Workloads.join(List.of()));
     }
 
     /**
+     * @param nearby of other files; they count for a ConfigMap that no workload of this file mounts
      * @throws YamlException when it is no YAML, or holds a configuration that cannot be extracted
      */
-    public static Result read(String file, byte[] content) {
+    public static Result read(String file, byte[] content, Workloads nearby) {
         List<YamlNode> all = nonEmpty(YamlReader.read(content, YamlLimits.defaults()));
         List<YamlNode.MappingNode> documents = all.stream().flatMap(SourceReader::items).toList();
-        SourceReader reader = new SourceReader(file, YamlReader.text(content), documents);
+        SourceReader reader =
+                new SourceReader(file, YamlReader.text(content), workloads(all), nearby);
         documents.forEach(each -> reader.readDocument(each, all.equals(List.of(each))));
         boolean isHelmValues = values(all).filter(HelmValues::isRecognized).isPresent();
         return new Result(reader.found, reader.reason(isHelmValues), isHelmValues);
+    }
+
+    /**
+     * @throws YamlException when it is no YAML
+     */
+    public static Workloads workloads(byte[] content) {
+        return workloads(YamlReader.read(content, YamlLimits.defaults()));
+    }
+
+    private static Workloads workloads(List<YamlNode> documents) {
+        return Workloads.of(
+                documents.stream()
+                        .flatMap(SourceReader::items)
+                        .filter(each -> !kind(each).isEmpty())
+                        .map(YamlNode::toValue));
     }
 
     /**
@@ -154,7 +173,7 @@ public final class SourceReader {
             child(object, "data").map(YamlNode.MappingNode::entries).stream()
                     .flatMap(List::stream)
                     .flatMap(entry -> embedded(entry.value()))
-                    .forEach(each -> add(name, true, Unwrapped.of(each, workloads.running(value))));
+                    .forEach(each -> add(name, true, Unwrapped.of(each, pods(value))));
         } else if (kind.equals("OpenTelemetryCollector")) {
             child(object, "spec")
                     .flatMap(spec -> spec.get("config"))
@@ -169,6 +188,11 @@ public final class SourceReader {
         return map.get(key)
                 .filter(YamlNode.MappingNode.class::isInstance)
                 .map(YamlNode.MappingNode.class::cast);
+    }
+
+    private List<PodSettings> pods(Value configMap) {
+        List<PodSettings> pods = own.running(configMap);
+        return pods.isEmpty() ? nearby.running(configMap) : pods;
     }
 
     private void readResource(String name, Value resource, YamlNode config) {

@@ -3,16 +3,48 @@ package dev.myriarch.myrctl.adopt;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.adopt.PodSettings.Argument;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the containers that run a ConfigMap, among the objects of one file. Immutable. */
-final class Workloads {
-    private final List<Value> objects;
+/** The containers of Kubernetes workloads, by the ConfigMaps that they mount. Immutable. */
+public final class Workloads {
+    private final List<Mount> mounts;
 
-    Workloads(List<Value> objects) {
-        this.objects = objects.stream().filter(each -> !containers(pod(each)).isEmpty()).toList();
+    /**
+     * @param namespace empty when the manifest has none
+     */
+    private record Mount(String namespace, String configMap, PodSettings pod) {}
+
+    private Workloads(List<Mount> mounts) {
+        this.mounts = mounts;
+    }
+
+    static Workloads of(Stream<Value> objects) {
+        return new Workloads(objects.flatMap(each -> mountsOf(each).stream()).toList());
+    }
+
+    public static Workloads join(List<Workloads> parts) {
+        return new Workloads(parts.stream().flatMap(each -> each.mounts.stream()).toList());
+    }
+
+    private static List<Mount> mountsOf(Value object) {
+        String namespace = Texts.of(object.at("metadata").at("namespace"));
+        Value pod = pod(object);
+        Map<String, Set<Value>> volumes = new LinkedHashMap<>();
+        for (Value volume : pod.at("volumes").elementsOrEmpty()) {
+            configMaps(volume)
+                    .forEach(name ->
+                            volumes.computeIfAbsent(name, _ -> new HashSet<>())
+                                    .add(volume.at("name")));
+        }
+        List<Mount> found = new ArrayList<>();
+        volumes.forEach((name, own) ->
+                inPod(pod, own).forEach(each -> found.add(new Mount(namespace, name, each))));
+        return found;
     }
 
     private static Value pod(Value object) {
@@ -30,25 +62,19 @@ final class Workloads {
 
     /** One for each collector that mounts the ConfigMap. */
     List<PodSettings> running(Value configMap) {
-        Value metadata = configMap.at("metadata");
-        List<PodSettings> found = new ArrayList<>();
-        for (Value object : objects) {
-            Value namespace = object.at("metadata").at("namespace");
-            if (namespace.equals(metadata.at("namespace"))
-                    || namespace instanceof Value.Null
-                    || metadata.at("namespace") instanceof Value.Null) {
-                found.addAll(inPod(pod(object), metadata.at("name")));
-            }
-        }
-        return found;
+        String name = Texts.of(configMap.at("metadata").at("name"));
+        String namespace = Texts.of(configMap.at("metadata").at("namespace"));
+        return mounts.stream()
+                .filter(each -> each.configMap().equals(name))
+                .filter(each ->
+                        each.namespace().equals(namespace)
+                                || each.namespace().isEmpty()
+                                || namespace.isEmpty())
+                .map(Mount::pod)
+                .toList();
     }
 
-    private static List<PodSettings> inPod(Value pod, Value name) {
-        Set<Value> volumes =
-                pod.at("volumes").elementsOrEmpty().stream()
-                        .filter(each -> isOf(each, name))
-                        .map(each -> each.at("name"))
-                        .collect(Collectors.toSet());
+    private static List<PodSettings> inPod(Value pod, Set<Value> volumes) {
         List<Value> mounting =
                 containers(pod).stream().filter(each -> !mounts(each, volumes).isEmpty()).toList();
         // Beside a container with --config, the others reload or copy the file.
@@ -57,12 +83,12 @@ final class Workloads {
                 .stream().map(each -> settings(each, mounts(each, volumes))).toList();
     }
 
-    private static boolean isOf(Value volume, Value name) {
-        List<Value> sources =
-                new ArrayList<>(volume.at("projected").at("sources").elementsOrEmpty());
-        sources.add(volume);
-        return name instanceof Value.Text
-                && sources.stream().anyMatch(each -> each.at("configMap").at("name").equals(name));
+    private static Stream<String> configMaps(Value volume) {
+        return Stream.concat(
+                        Stream.of(volume),
+                        volume.at("projected").at("sources").elementsOrEmpty().stream())
+                .map(each -> Texts.of(each.at("configMap").at("name")))
+                .filter(name -> !name.isEmpty());
     }
 
     private static boolean namesConfiguration(Value container) {

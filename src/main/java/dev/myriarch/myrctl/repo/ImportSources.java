@@ -6,6 +6,7 @@ import dev.myriarch.myrctl.adopt.HostPaths;
 import dev.myriarch.myrctl.adopt.Source;
 import dev.myriarch.myrctl.adopt.SourceNames;
 import dev.myriarch.myrctl.adopt.SourceReader;
+import dev.myriarch.myrctl.adopt.Workloads;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,9 @@ final class ImportSources {
 
     /** By the key of their file. */
     private final Map<Path, List<Source>> read = new LinkedHashMap<>();
+
+    /** By directory: a ConfigMap and its workload are often in separate files. */
+    private final Map<Path, List<Workloads>> workloads = new HashMap<>();
 
     private final List<String> problems = new ArrayList<>();
     private int entries;
@@ -75,6 +80,7 @@ final class ImportSources {
             }
         }
         sources.checkFileCount();
+        sources.inputs.forEach(sources::readWorkloads);
         sources.inputs.forEach(each -> sources.parse(each, chart));
         List<Source> named = sources.named(areHosts);
         if (!sources.problems.isEmpty()) {
@@ -158,6 +164,20 @@ final class ImportSources {
         }
     }
 
+    private void readWorkloads(Input input) {
+        if (RepositoryFiles.text(input.content()).orElse("").contains("volumeMounts")) {
+            try {
+                workloads(input).add(SourceReader.workloads(input.content().content()));
+            } catch (YamlException _) {
+                // Parsing the file for its configurations reports this.
+            }
+        }
+    }
+
+    private List<Workloads> workloads(Input input) {
+        return workloads.computeIfAbsent(input.file().resolveSibling(""), _ -> new ArrayList<>());
+    }
+
     private void parse(Input input, Optional<HelmChart> chart) {
         String shown = cli.shown(input.file());
         byte[] content = input.content().content();
@@ -166,7 +186,8 @@ final class ImportSources {
                 add(input, chart.get().sources(shown, content));
                 return;
             }
-            SourceReader.Result result = SourceReader.read(shown, content);
+            SourceReader.Result result =
+                    SourceReader.read(shown, content, Workloads.join(workloads(input)));
             if (!result.sources().isEmpty()) {
                 add(input, result.sources());
             } else if (input.isRequired()) {

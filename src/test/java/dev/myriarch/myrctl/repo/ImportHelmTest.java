@@ -147,6 +147,22 @@ final class ImportHelmTest {
     }
 
     @Test
+    void aWorkloadInAnotherFileCountsForTheConfigMapOfItsDirectory() {
+        String[] objects = MANIFESTS.split("---\n", -1);
+        write("k8s/prod/config.yaml", objects[0]);
+        write("k8s/prod/pods.yaml", objects[1].replace("[--config,", "[--set=a=b, --config,"));
+        write("k8s/test/config.yaml", objects[0]);
+        write("k8s/test/pods.yaml", objects[1]);
+
+        assertThat(run("import", "k8s").transcript())
+                .contains(
+                        "exit code 1",
+                        "k8s/prod/config.yaml (agent): not the same: the collector's --set",
+                        "k8s/test/config.yaml (agent): fleet otlp renders the same",
+                        "and 1 more: needs these variables: MY_POD_IP (status.podIP)");
+    }
+
+    @Test
     void everyFailureOfHelmIsNamedAndNothingIsWritten() throws IOException {
         write("values.yaml", "mode: daemonset\n");
         String[] command = {"import", "values.yaml", "--chart=."};
