@@ -53,8 +53,8 @@ final class ImportReport {
 
     private static List<String> problems(Snapshot snapshot, Adoption.Member member) {
         List<String> problems = new ArrayList<>();
-        EquivalenceProof.problem(snapshot, member).ifPresent(problems::add);
         member.source().differences().forEach(each -> problems.add("not the same: " + each));
+        EquivalenceProof.problem(snapshot, member).ifPresent(problems::add);
         return problems;
     }
 
