@@ -74,7 +74,8 @@ final class OneAtATimePgTest {
 
     private static String policy() {
         try {
-            String file = Files.readString(POLICY);
+            // Without a bake time, only oneAtATime keeps restarts apart.
+            String file = Files.readString(POLICY).replace("healthWait: 2m", "healthWait: 0s");
             return file.substring(file.indexOf("spec:\n") + "spec:\n".length()).indent(-2);
         } catch (IOException e) {
             throw new IllegalStateException(e);
@@ -302,7 +303,7 @@ final class OneAtATimePgTest {
 
     private void runUntil(BooleanSupplier done) {
         for (int step = 0; !done.getAsBoolean(); step++) {
-            assertThat(step).as("steps, with %s", fleet.rollouts().live()).isLessThan(300);
+            assertThat(step).as("steps, with %s", fleet.rollouts().live()).isLessThan(100);
             step();
         }
     }
