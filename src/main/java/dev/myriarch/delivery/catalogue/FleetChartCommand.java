@@ -33,13 +33,16 @@ public final class FleetChartCommand {
     /** The chart sets these, or the supervisor does. */
     private static final String PROVIDED_VARIABLES =
             "(OTEL_)?K8S_(POD_(NAME|IP)|NODE_(NAME|IP))|K8S_POD_UID|K8S_NAMESPACE_NAME|OTEL_K8S_NAMESPACE"
-                    + "|(MY_)?POD_IP|POD_NAME|MYRIARCH_(ENROLLMENT_TOKEN|CA_FILE|GATEWAY_HOST|OWN_LOGS)";
+                    + "|(MY_)?POD_IP|POD_NAME|MYRIARCH_(ENROLLMENT_TOKEN|CA_FILE|OWN_LOGS)|HOSTNAME";
+
+    /** Only a release with several workloads sets it. */
+    private static final String GATEWAY_HOST = "MYRIARCH_GATEWAY_HOST";
 
     /** Attributes that no value of the chart may set, because the pod reports them itself. */
     private static final String REPORTED =
             "(os|host|service|labels)\\..*|k8s\\.(pod|node|namespace)\\.name|collector\\.workload";
 
-    private static final int MAX_RELEASE_LENGTH = 40;
+    private static final int MAX_RELEASE_LENGTH = 36;
 
     private final Snapshot snapshot;
     private final TimeBudget budget;
@@ -68,6 +71,7 @@ public final class FleetChartCommand {
             snapshot.fleets().stream()
                     .filter(each -> visible.test(each) && ChartMode.of(each).contains(mode))
                     .flatMap(each -> secrets(render(each, pod(each, mode))).stream())
+                    .filter(variable -> !variable.equals(GATEWAY_HOST))
                     .distinct()
                     .forEach(variable -> command.secret(mode, variable));
         }
@@ -79,12 +83,7 @@ public final class FleetChartCommand {
         AgentContext pod = pod(fleet, mode);
         requireMember(fleet, pod);
         byte[] config = render(fleet, pod);
-        String release = fleet.name().replaceAll("[^a-z0-9]+", "-");
-        ChartCommand command =
-                new ChartCommand(
-                        release.substring(0, Math.min(release.length(), MAX_RELEASE_LENGTH))
-                                        .replaceAll("^[^a-z]+|-$", "")
-                                + (release.contains("collector") ? "" : "-collector"));
+        ChartCommand command = new ChartCommand(release(fleet));
         command.set("endpoint", endpoint);
         command.set("mode", mode.text());
         attributes(fleet)
@@ -95,6 +94,12 @@ public final class FleetChartCommand {
                 .forEach(command::enable);
         secrets(config).forEach(variable -> command.secret("", variable));
         return command;
+    }
+
+    /** The names of Services begin with it, so it must begin with a letter. */
+    private static String release(Fleet fleet) {
+        String name = fleet.name().replaceAll("[^a-z0-9]+", "-").replaceFirst("^(?![a-z])", "fleet-");
+        return name.substring(0, Math.min(name.length(), MAX_RELEASE_LENGTH)).replaceFirst("-$", "") + "-collector";
     }
 
     /** The first workload that allows all presets of the configuration. */

@@ -11,6 +11,8 @@ spec:
   # Unlike maxConcurrent, this also holds in rollbacks, and when a configuration and a version roll out together.
   oneAtATime: true
   healthWait: 2m
+  # The others wait this long for a gateway that does not come back.
+  applyTimeout: 5m
   failureThreshold:
     maxFailed: 1
   onFailure: rollback
