@@ -208,7 +208,7 @@ crash_a_gateway() {
   other=$(pods get pod $release-gateway-0 -o jsonpath='{.metadata.uid} {.status.podIP}')
   install_release --wait=hookOnly \
     --set-json 'workloads.gateway.env=[{"name": "MYRIARCH_STATE_DIRECTORY", "value": "/read-only"}]' >/dev/null
-  await "the collector has crashed three times" eval "[ \$(pods logs $crashing | grep -c 'exited unexpectedly') -ge 3 ]"
+  await "the collector has crashed three times" eval "[ \$(pods logs $crashing | grep -c 'Error: .*mkdir /read-only') -ge 3 ]"
   mentions "Readiness probe failed: the collector is not running" probe_events $crashing
   curl -fsS "http://$(pods get pod $crashing -o jsonpath='{.status.podIP}'):13134/health"
   for _ in {1..20}; do
@@ -244,7 +244,40 @@ upgrade_last_release() {
   helm -n released upgrade released "$chart" --reuse-values --wait >/dev/null
   mentions readiness.sh kubectl -n released get pod released-collector-0 -o yaml
   prints "$before" agents '' .total
+  kubectl -n released exec released-collector-0 -c collector -- /bin/sh -c 'echo kept >/var/lib/otelcol/state && cat /data/otelcol/state' >/dev/null
   ok "an installation of release $last_release upgrades with its values, and is the same agent"
+}
+
+# Sends a record to the node's address, and expects it in the log of the release "further".
+receive_at_node() {
+  curl -fsS -o /dev/null --json '{"resourceLogs":[{"scopeLogs":[{"logRecords":[{"body":{"stringValue":"'"$1"'"}}]}]}]}' \
+    "http://$address:4318/v1/logs"
+  await "the record arrives" mentions "$1" pods logs daemonset/further-collector
+}
+
+use_further_values() {
+  cat >further.yaml <<END
+mode: node
+endpoint: $endpoint
+attributes: {site.type: single}
+nodeLocal: {hostPort: true}
+clusterRole: {rules: [{apiGroups: [""], resources: [configmaps], verbs: [list]}]}
+extraVolumes: [{name: root-ca, configMap: {name: kube-root-ca.crt}}]
+extraVolumeMounts: [{name: root-ca, mountPath: /etc/root-ca}]
+env: [{name: MY_POD_IP, value: own}]
+secretEnv: {API_KEY: "key\n"}
+END
+  helm -n telemetry install further "$chart" -f further.yaml --set-file token.value=enrollment-token,ca.pem=ca.crt --wait &>installed ||
+    fail "the installation failed: $(cat installed)"
+  receive_at_node "sent to the host port"
+  prints yes kubectl auth can-i list configmaps -A --as system:serviceaccount:telemetry:further-collector
+  # shellcheck disable=SC2016  # The pod's shell expands them.
+  prints "own key node-1 $address telemetry" pods exec daemonset/further-collector -c collector -- \
+    /bin/sh -c 'test -s /etc/root-ca/ca.crt && echo "$MY_POD_IP $API_KEY $OTEL_K8S_NODE_NAME $OTEL_K8S_NODE_IP $OTEL_K8S_NAMESPACE"'
+  helm -n telemetry upgrade further "$chart" --reuse-values --set nodeLocal.hostPort=false,hostNetwork=true --wait >/dev/null
+  receive_at_node "sent to the host network"
+  helm -n telemetry uninstall further --wait >/dev/null
+  ok "host ports, the host's network, further rules and volumes, and variables work"
 }
 
 use_updater_and_client_certificate() {
@@ -274,6 +307,7 @@ check_collectors() {
   crash_a_gateway
   count_lines
   helm -n telemetry uninstall $release --wait >/dev/null
+  use_further_values
   upgrade_last_release
   use_updater_and_client_certificate
 }

@@ -38,7 +38,7 @@ for port; do
   case $quantifier:$(listeners "$port") in
     any:*pod*) exit 0 ;;
     all:*pod* | any:) ;;
-    all:) unready "no receiver listens on port $port; add one to the fleet's blueprint" ;;
+    all:) unready "no receiver listens on port $port; the collector is starting or crashing, or its blueprint has none" ;;
     *) loopback=${loopback:-$port} ;;
   esac
 done

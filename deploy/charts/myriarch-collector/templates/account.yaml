@@ -11,11 +11,14 @@
 {{- end }}
 {{- if or $role.clusterMetrics (has "clusterMetrics" $presets) }}
 - apiGroups: [""]
-  resources: [{{ if $role.clusterMetrics }}events, {{ end }}namespaces, nodes, persistentvolumeclaims, persistentvolumes, pods, replicationcontrollers, resourcequotas, services]
+  resources: [namespaces, nodes, pods, replicationcontrollers, resourcequotas, services]
   verbs: [get, list, watch]
 - {apiGroups: [apps], resources: [daemonsets, deployments, replicasets, statefulsets], verbs: [get, list, watch]}
 - {apiGroups: [batch], resources: [cronjobs, jobs], verbs: [get, list, watch]}
 - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [get, list, watch]}
+{{- end }}
+{{- if $role.clusterMetrics }}
+- {apiGroups: [""], resources: [events, persistentvolumeclaims, persistentvolumes], verbs: [get, list, watch]}
 - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch]}
 {{- end }}
 {{- if has "kubernetesEvents" $presets }}

@@ -73,7 +73,7 @@ final class CollectorReadiness {
             if (addresses.isEmpty()) {
                 if (probed.needsAll()) {
                     return Optional.of(
-                            "no receiver listens on port %s; add one to the fleet's blueprint"
+                            "no receiver listens on port %s; the collector is starting or crashing, or its blueprint has none"
                                     .formatted(port));
                 }
             } else if (addresses.stream().allMatch(LOOPBACK.asMatchPredicate())) {
