@@ -1,5 +1,6 @@
 package dev.myriarch.lib.redaction;
 
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -9,6 +10,12 @@ import java.util.regex.Pattern;
  * backend's status and the kind of error stay. Pure, and linear in the length of the text.
  */
 public final class ParserErrors {
+    /** By message. With {@code error_mode: propagate} the statement is part of the error. */
+    public static final Map<String, String> STATEMENT_ATTRIBUTES =
+            Map.of(
+                    "failed to execute statement", "statement",
+                    "failed to eval condition", "condition");
+
     /** The messages of operators and of OTTL. Their error is always about a record. */
     private static final Pattern RECORD_MESSAGE =
             Pattern.compile(
@@ -17,11 +24,11 @@ public final class ParserErrors {
                             + "|running express(?:ion|ing) returned|there was error flushing combined"
                             + "|failed to (?:execute statement|eval condition|obfuscate)");
 
-    /** In any message or error, also in a backend's response. */
+    /** In any message or error, also in a backend's response. TLS and DNS read no records. */
     private static final Pattern PARSE_FAILURE =
             Pattern.compile(
-                    "(?i)(?:failed to|unable to|cannot|could not|couldn't|error|failed) "
-                            + "(?:pars|unmarshal|decod|convert|split)(?:e|ing|ling)?\\b"
+                    "(?i)(?<!\\btls: |\\bx509: )(?:failed to|unable to|cannot|could not|couldn't|error|failed) "
+                            + "(?:pars|unmarshal|decod|convert|split)(?:e|ing|ling)?\\b(?! DNS message)"
                             + "|parsing (?:time )?\"|(?:parse|parsing|unmarshal)[ _](?:error|exception)"
                             + "|error found in #\\d|failed to (?:execute statement|eval condition): ");
 

@@ -65,6 +65,8 @@ final class ParserErrorsTest {
                     Failed to open file|open /var/log/audit.log: permission denied
                     Failed to start component|failed to parse "/etc/otel/ca.pem"
                     Error scraping metrics|Get "http://127.0.0.1:81/status": dial tcp 127.0.0.1:81: connect: connection refused
+                    Exporting failed. Dropping data.|Post "https://b.test/v1/logs": tls: failed to parse certificate from server: x509: cannot parse dnsName "b_"
+                    Exporting failed. Dropping data.|dial tcp: lookup b.test on 10.0.0.2:53: cannot unmarshal DNS message
                     Partial success response|timestamp 2020-01-01 too old
                     """)
     void errorWithoutInputStaysAsItIs(String message, String error) {

@@ -14,12 +14,16 @@ import java.util.stream.Stream;
 
 /**
  * Removes pipeline data from the end of a crashed collector's log: what the debug exporter printed,
- * and the input and attributes in errors about a record. Pure.
+ * entries of level debug, and the input and attributes in errors about a record. Pure.
  */
 final class CrashLogFilter {
     private static final String COMPONENT = "otelcol.component.id";
-    private static final Pattern DEBUG_EXPORTER =
-            Pattern.compile("\"otelcol\\.component\\.id\": ?\"debug[/\"]");
+
+    /** Of the debug exporter, or of level debug, at which OTTL prints every record. */
+    private static final Pattern DEBUG_ENTRY =
+            Pattern.compile(
+                    "\"otelcol\\.component\\.id\": ?\"debug[/\"]"
+                            + "|^\\{\"level\":\"debug\"|^[^\t]*+\tdebug\t");
 
     /** The console encoding prints the debug exporter's data over many lines. */
     private static final Pattern DEBUG_OUTPUT =
@@ -33,22 +37,36 @@ final class CrashLogFilter {
     static List<String> withoutPipelineData(List<String> lines) {
         List<String> kept = new ArrayList<>();
         boolean keepsContinuation = true;
-        for (String line : lines) {
+        for (String line : withoutCutRecord(lines)) {
             if (CrashLog.isRecord(line)) {
                 boolean isOutput = DEBUG_OUTPUT.matcher(line).find();
                 keepsContinuation = !isOutput;
-                if (!isOutput && !DEBUG_EXPORTER.matcher(line).find()) {
+                if (!isOutput && !DEBUG_ENTRY.matcher(line).find()) {
                     kept.add(withoutInput(line));
                 }
             } else if (CrashLog.startsEntry(line)) {
                 keepsContinuation = true;
                 kept.add(line);
-            } else if (keepsContinuation && !(kept.isEmpty() && line.endsWith("\"}"))) {
-                // The excluded line is the end of a record whose start was cut off.
+            } else if (keepsContinuation) {
                 kept.add(line);
             }
         }
         return kept;
+    }
+
+    /** Without its start, it is not known what an entry is about. */
+    private static List<String> withoutCutRecord(List<String> lines) {
+        int start = 0;
+        for (int index = 0; index < lines.size(); index++) {
+            String line = lines.get(index);
+            if (CrashLog.startsEntry(line)) {
+                return lines.subList(index, lines.size());
+            }
+            if (line.endsWith("\"}") || line.endsWith("}}")) {
+                start = index + 1;
+            }
+        }
+        return lines.subList(start, lines.size());
     }
 
     private static String withoutInput(String record) {
@@ -63,13 +81,17 @@ final class CrashLogFilter {
             return record;
         }
         ParserErrors.Entry clean = ParserErrors.withoutInput(entry);
-        return Stream.of(
+        Stream<String> statement =
+                Stream.ofNullable(ParserErrors.STATEMENT_ATTRIBUTES.get(entry.message()))
+                        .map(name -> pair(name, field(record, name)));
+        Stream<String> fields =
+                Stream.of(
                         pair("level", isJson ? field(record, "level") : columns.get(1)),
                         pair("ts", isJson ? field(record, "ts") : columns.getFirst()),
                         pair("msg", clean.message()),
                         pair(COMPONENT, field(record, COMPONENT)),
-                        pair("error", clean.error()))
-                .collect(Collectors.joining(",", "{", "}"));
+                        pair("error", clean.error()));
+        return Stream.concat(fields, statement).collect(Collectors.joining(",", "{", "}"));
     }
 
     /** The first of that name: an operator adds the record's attributes after its own fields. */

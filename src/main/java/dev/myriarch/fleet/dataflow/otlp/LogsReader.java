@@ -51,12 +51,6 @@ final class LogsReader implements ResourceReader {
     /** Collector 0.164 uses the first, 0.149 the second, which can also be a record's attribute. */
     private static final List<String> ERROR_ATTRIBUTES = List.of("exception.message", "error");
 
-    /** By message. With {@code error_mode: propagate} the statement is part of the error. */
-    private static final Map<String, String> STATEMENT_ATTRIBUTES =
-            Map.of(
-                    "failed to execute statement", "statement",
-                    "failed to eval condition", "condition");
-
     /** What the OTLP exporters log when a backend rejects items or sends a warning. */
     private static final String PARTIAL_SUCCESS = "Partial success response";
 
@@ -82,7 +76,7 @@ final class LogsReader implements ResourceReader {
     private static final Set<String> RECORD_ATTRIBUTES =
             Stream.of(
                             ERROR_ATTRIBUTES,
-                            STATEMENT_ATTRIBUTES.values(),
+                            ParserErrors.STATEMENT_ATTRIBUTES.values(),
                             Set.of(REASON),
                             REJECTED.keySet())
                     .flatMap(Collection::stream)
@@ -170,7 +164,9 @@ final class LogsReader implements ResourceReader {
         if (severity < WARN && !isRetry) {
             return Optional.empty();
         }
-        String statement = attributes.getOrDefault(STATEMENT_ATTRIBUTES.getOrDefault(body, ""), "");
+        String statement =
+                attributes.getOrDefault(
+                        ParserErrors.STATEMENT_ATTRIBUTES.getOrDefault(body, ""), "");
         String message = message(body, statement, error);
         return Optional.of(
                 new Line(

@@ -29,6 +29,38 @@ final class CrashLogFilterTest {
     }
 
     @Test
+    void statementStaysOnlyInAnEntryOfOttl() {
+        assertThat(
+                        filtered(
+                                """
+                                {"level":"warn","ts":"T","msg":"failed to execute statement","error":"invalid value '4111'","statement":"set(log.time, Time(log.body, \\"%Y\\"))"}
+                                {"level":"error","ts":"T","msg":"Failed to process entry","error":"invalid value","statement":"4111"}
+                                """))
+                .contains(",\"statement\":\"set(log.time, Time(log.body, \\\"%Y\\\"))\"}")
+                .doesNotContain("4111");
+    }
+
+    @Test
+    void entriesOfLevelDebugAreDroppedBecauseTheyPrintWholeRecords() {
+        assertThat(
+                        filtered(
+                                """
+                                "body":"4111"},"count":1}
+                                {"level":"debug","msg":"initial TransformContext","TransformContext":{"body":"4111"}}
+                                2026-01-01T00:00:00Z\tdebug\tp.go:1\tinitial TransformContext\t{"body": "4111"}
+                                """))
+                .isBlank();
+    }
+
+    @Test
+    void cutOutputOfTheDebugExporterIsDroppedAlsoWhenNoOtherEntryRemains() {
+        String cut = "Body: Str(4111)\nFlags: 0\n\t{\"otelcol.component.id\": \"debug\"}\n";
+
+        assertThat(filtered(cut)).isBlank();
+        assertThat(filtered(cut + "2026-01-01T00:00:01Z\tinfo\tResourceLog #0\n" + cut)).isBlank();
+    }
+
+    @Test
     void consoleEncodingIsFilteredToo() {
         assertThat(
                         filtered(
