@@ -141,6 +141,16 @@ final class PipelineWarningsScenarioTest {
     }
 
     @Test
+    void updateKeepsTheGoldenFileOfANestedTestThatCannotBeRead() {
+        test("web/sound", LOGIN, "count: 1");
+        test("web/typo", LOGIN, "golden: [true");
+        CommandRun.write(folder, "samples/tests/web/golden/typo.yaml", "debug: []");
+
+        assertThat(run("test", "--update")).contains("web/typo.yaml: warning: not run");
+        assertThat(folder.resolve("samples/tests/web/golden/typo.yaml")).exists();
+    }
+
+    @Test
     void validateCreatesNoFileOutsideItsDirectory(@TempDir Path outside) throws IOException {
         String config =
                 CONFIG.replace(

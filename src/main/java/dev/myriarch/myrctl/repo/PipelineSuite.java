@@ -62,6 +62,12 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
                     };
             cases.add(new Report.Case(GROUP, name, outcome));
         }
+        // A file that was not run may be a test with a typo, which still needs its golden file.
+        for (String file : listing.skipped().keySet()) {
+            String name = file.replaceFirst("(?i)\\.ya?ml$", "");
+            Optional.ofNullable(unused.get(PipelineCaseFiles.goldenDirectory(name)))
+                    .ifPresent(names -> names.remove(PipelineCaseFiles.baseName(name)));
+        }
         unused.forEach(
                 (directory, names) -> names.forEach(name -> cases.add(unused(directory, name))));
         listing.skipped().forEach((name, reason) -> cases.add(skipped(name, reason)));
