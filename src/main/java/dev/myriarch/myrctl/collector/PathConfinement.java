@@ -45,8 +45,11 @@ final class PathConfinement {
             Pattern.compile(
                     "(?i)(?<=^|%s|%%2f)(?:\\.|%%2e){2}(?=$|%1$s|%%2f)".formatted(SEPARATOR));
 
-    /** The collector splits a text at commas where it needs a list. */
-    private static final Pattern COMMA_LIST = Pattern.compile("[^\\[(\"]*");
+    /**
+     * The collector splits a text at commas where it needs a list. After a bracket or a quote, the
+     * first comma belongs to a regular expression or a statement.
+     */
+    private static final Pattern COMMA_LIST = Pattern.compile("[^\\[(\",]*+,");
 
     private static final Pattern MISSING_FILE =
             Pattern.compile("(?i)\\b(exists?|not found|open|stat|access)\\b");
@@ -114,7 +117,7 @@ final class PathConfinement {
     }
 
     private String paths(String text) {
-        return COMMA_LIST.matcher(text).matches()
+        return COMMA_LIST.matcher(text).lookingAt()
                 ? Stream.of(text.split(",", -1)).map(this::path).collect(Collectors.joining(","))
                 : path(text);
     }

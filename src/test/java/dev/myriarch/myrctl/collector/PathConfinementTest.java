@@ -23,7 +23,7 @@ final class PathConfinementTest {
         assertThat(confined("/log/a")).isEqualTo(Value.of(root + "/log/a"));
         assertThat(scratch.resolve("root/log")).isDirectory();
         assertThat(confined("file:///a/%2E./b")).isEqualTo(Value.of("file://" + root + "/a/__/b"));
-        assertThat(confined("stdout,/a")).isEqualTo(Value.of("stdout," + root + "/a"));
+        assertThat(confined("stdout,/a(1)")).isEqualTo(Value.of("stdout," + root + "/a(1)"));
         assertThat(confined("${env:A:-/a}/b")).isEqualTo(Value.of(root + "/a/b"));
         assertThat(confined("/${env:A:-a}: b")).isEqualTo(Value.of(root + "/a: b"));
         assertThat(confined("${yaml:[/a]}")).isEqualTo(Value.ofTexts(List.of(root + "/a")));
