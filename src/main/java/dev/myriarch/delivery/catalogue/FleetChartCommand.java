@@ -98,8 +98,10 @@ public final class FleetChartCommand {
 
     /** The names of Services begin with it, so it must begin with a letter. */
     private static String release(Fleet fleet) {
-        String name = fleet.name().replaceAll("[^a-z0-9]+", "-").replaceFirst("^(?![a-z])", "fleet-");
-        return name.substring(0, Math.min(name.length(), MAX_RELEASE_LENGTH)).replaceFirst("-$", "") + "-collector";
+        String name =
+                fleet.name().replaceAll("[^a-z0-9]+", "-").replaceFirst("^(?![a-z])", "fleet-");
+        return name.substring(0, Math.min(name.length(), MAX_RELEASE_LENGTH)).replaceFirst("-$", "")
+                + "-collector";
     }
 
     /** The first workload that allows all presets of the configuration. */

@@ -208,8 +208,11 @@ final class ChartNeedsTest {
         assertThat(pod.permissions()).containsExactly("get /nodes/stats");
         assertThat(pod.variables()).contains("BACKEND_KEY");
         assertRuns(config(snapshot, pod), pod);
-        List<String> references = pod.variables().stream().map(each -> "${env:" + each + "}").toList();
-        Snapshot readsAll = repository("{}", CONFIG.replace("gateway:4317", String.join("", references))).snapshot();
+        List<String> references =
+                pod.variables().stream().map(each -> "${env:" + each + "}").toList();
+        Snapshot readsAll =
+                repository("{}", CONFIG.replace("gateway:4317", String.join("", references)))
+                        .snapshot();
         assertThat(command(readsAll, readsAll.fleets().getFirst()).variables())
                 .as("it asks for no variable that the chart sets")
                 .containsExactly("BACKEND_KEY", TOKEN);
@@ -276,7 +279,7 @@ final class ChartNeedsTest {
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file :
                     files.filter(Files::isRegularFile)
-                            .filter(each -> !each.getParent().endsWith("tests"))
+                            .filter(each -> !each.startsWith(root.resolve("samples/tests")))
                             .toList()) {
                 repository =
                         repository.file(root.relativize(file).toString(), Files.readString(file));

@@ -2,7 +2,11 @@ package dev.myriarch.myrctl.repo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +81,22 @@ final class InitKubernetesTest {
 
         assertThat(Files.readAllLines(folder.resolve("kubernetes/values.yaml")))
                 .contains("endpoint: " + endpoint);
+    }
+
+    @Test
+    void theValuesHoldTheCertificateOfAPrivateCa() throws IOException {
+        Path ca = new TestAuthority(folder).file();
+
+        CommandRun.in(folder, "init", "--kubernetes", "--ca-file", ca.toString());
+
+        byte[] values = Files.readAllBytes(folder.resolve("kubernetes/values.yaml"));
+        assertThat(
+                        YamlReader.read(values, YamlLimits.defaults())
+                                .getFirst()
+                                .toValue()
+                                .at("ca")
+                                .at("pem"))
+                .isEqualTo(Value.of(Files.readString(ca)));
     }
 
     @Test

@@ -207,7 +207,9 @@ final class OneAtATimePgTest {
         AgentPopulation.fill(fleet.database(), RolloutReconciler.PART + 1);
         FleetInDatabase.letAllLack(fleet.database());
         fleet.database()
-                .update("UPDATE agents SET remote_config_status = 'applied', remote_config_at = updated_at", Jdbc.Binder.NONE);
+                .update(
+                        "UPDATE agents SET remote_config_status = 'applied', remote_config_at = updated_at",
+                        Jdbc.Binder.NONE);
         runner.plan();
         RolloutId id = fleet.rollout().id();
         runner.tick();
