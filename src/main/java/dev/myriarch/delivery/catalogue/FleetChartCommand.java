@@ -33,7 +33,7 @@ public final class FleetChartCommand {
     /** The chart sets these, or the supervisor does. */
     private static final String PROVIDED_VARIABLES =
             "(OTEL_)?K8S_(POD_(NAME|IP)|NODE_(NAME|IP))|K8S_POD_UID|K8S_NAMESPACE_NAME|OTEL_K8S_NAMESPACE"
-                    + "|(MY_)?POD_IP|POD_NAME|MYRIARCH_(ENROLLMENT_TOKEN|CA_FILE|OWN_LOGS)|HOSTNAME";
+                    + "|(MY_)?POD_IP|POD_NAME|MYRIARCH_(ENROLLMENT_TOKEN|CA_FILE|OWN_LOGS)|HOSTNAME|SSL_CERT_FILE";
 
     /** Only a release with several workloads sets it. */
     private static final String GATEWAY_HOST = "MYRIARCH_GATEWAY_HOST";
