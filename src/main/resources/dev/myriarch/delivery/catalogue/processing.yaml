@@ -3,7 +3,7 @@ name: kubernetes-attributes
 title: Kubernetes attributes
 summary: Adds the workload, node and service name of the pod that the data is from.
 signals: [traces, metrics, logs]
-tested: untested
+tested: end-to-end
 needs:
   - A service account that may get, list and watch pods, namespaces and replica sets.
   - On a node, the variable K8S_NODE_NAME. It limits the watch to the pods of that node; elsewhere the collector holds all pods of the cluster in memory.

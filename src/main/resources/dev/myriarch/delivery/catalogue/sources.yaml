@@ -211,7 +211,7 @@ name: kubernetes-pod-logs
 title: Kubernetes pod logs
 summary: Container logs of the pods on a node, with namespace, pod and container names.
 signals: [logs]
-tested: validated
+tested: end-to-end
 needs:
   - A DaemonSet that mounts /var/log/pods read-only and may read it, which usually takes root.
   - A hostPath volume at the state directory.
@@ -256,7 +256,7 @@ name: kubelet
 title: Kubelet
 summary: Node, pod and container metrics from the kubelet of the collector's node.
 signals: [metrics]
-tested: untested
+tested: end-to-end
 needs:
   - A DaemonSet whose service account may get nodes/stats.
   - The variable K8S_NODE_IP from status.hostIP. Without it, K8S_NODE_NAME must hold a name that resolves in the pod.
@@ -284,7 +284,7 @@ name: kubernetes-cluster
 title: Kubernetes cluster
 summary: State of nodes, pods and workloads, from the Kubernetes API.
 signals: [metrics]
-tested: untested
+tested: end-to-end
 needs:
   - Exactly one collector per cluster; each further one reports the same metrics again.
   - A service account that may get, list and watch namespaces, nodes, pods, services, replication controllers, resource quotas, the workloads of apps and batch, and horizontal pod autoscalers.
@@ -310,7 +310,7 @@ name: kubernetes-events
 title: Kubernetes events
 summary: Events of the cluster as log records, such as failed scheduling, image pulls and evictions.
 signals: [logs]
-tested: untested
+tested: end-to-end
 needs:
   - Exactly one collector per cluster; each further one reports the same events again. Events from while it restarts are missed.
   - A service account that may list and watch the events of events.k8s.io.

@@ -51,6 +51,15 @@ final class CatalogueScenarioTest {
     private static final Set<String> NEED_LARGE_COLLECTOR =
             Set.of("prometheus", "prometheus-remote-write", "journald");
 
+    /** {@code scripts/checks/kubernetes} runs these on a real kubelet and checks their data. */
+    private static final Set<String> IN_A_CLUSTER =
+            Set.of(
+                    "kubernetes-pod-logs",
+                    "kubelet",
+                    "kubernetes-cluster",
+                    "kubernetes-events",
+                    "kubernetes-attributes");
+
     private interface Scenario {
         void run(CatalogueHost host) throws Exception;
     }
@@ -71,7 +80,8 @@ final class CatalogueScenarioTest {
                     Map.entry("prometheus-remote-write", CatalogueScenarioTest::remoteWrite));
 
     static Stream<String> endToEnd() {
-        return entries(CatalogueEntry.Tested.END_TO_END);
+        return entries(CatalogueEntry.Tested.END_TO_END)
+                .filter(name -> !IN_A_CLUSTER.contains(name));
     }
 
     static Stream<String> validated() {
