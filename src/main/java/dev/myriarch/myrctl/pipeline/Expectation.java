@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.CanonicalYaml;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What one exporter must and must not get, as {@link RecordPatterns}.
@@ -76,8 +78,24 @@ public record Expectation(
                         records,
                         Comparator.comparingDouble(
                                 each -> similarity(wanted, OtlpRecords.leaves(each))));
+        String expected = yaml(overlay(closest, pattern));
+        String actual = yaml(closest);
+        boolean lookAlike = normalized(expected).equals(normalized(actual));
         return "--- expected\n+++ closest record\n"
-                + LineDiff.hunks(yaml(overlay(closest, pattern)), yaml(closest));
+                + (lookAlike
+                        ? LineDiff.hunks(escaped(expected), escaped(actual))
+                        : LineDiff.hunks(expected, actual));
+    }
+
+    private static String normalized(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC);
+    }
+
+    /** Shows a no-break space or a combining accent. */
+    private static String escaped(String text) {
+        return text.codePoints()
+                .mapToObj(each -> each < 0x80 ? Character.toString(each) : "<U+%04X>".formatted(each))
+                .collect(Collectors.joining());
     }
 
     /** Each field adds the share of its value that is equal from the start. */

@@ -2,6 +2,8 @@ package dev.myriarch.myrctl.pipeline;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.MatchResult;
@@ -17,6 +19,9 @@ final class LooseSearch {
     /** Shorter values occur by chance. */
     private static final int MIN_LENGTH = 4;
 
+    /** A shorter value that is split elsewhere is often a time, a version or other words. */
+    private static final int MIN_REGROUPED_LENGTH = 9;
+
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
     private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|[bfnrt])");
     private static final Pattern URL_ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
@@ -28,11 +33,34 @@ final class LooseSearch {
     static boolean occurs(String value, String text) {
         String wanted = words(value);
         return wanted.strip().length() >= MIN_LENGTH
-                && decodings(text).anyMatch(each -> words(each).contains(wanted));
+                && decodings(text)
+                        .map(LooseSearch::words)
+                        .anyMatch(each -> each.contains(wanted) || isRegrouped(wanted, each));
+    }
+
+    /** Whether consecutive words spell the value, as the groups of a card number do. */
+    private static boolean isRegrouped(String wanted, String words) {
+        String value = wanted.replace(" ", "");
+        if (value.length() < MIN_REGROUPED_LENGTH) {
+            return false;
+        }
+        StringBuilder joined = new StringBuilder();
+        BitSet boundaries = new BitSet();
+        for (char character : words.toCharArray()) {
+            if (character == ' ') {
+                boundaries.set(joined.length());
+            } else {
+                joined.append(character);
+            }
+        }
+        String text = joined.toString();
+        return boundaries.stream()
+                .anyMatch(at -> boundaries.get(at + value.length()) && text.startsWith(value, at));
     }
 
     private static String words(String text) {
-        return PUNCTUATION.matcher(" " + text.toLowerCase(Locale.ROOT) + " ").replaceAll(" ");
+        String folded = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        return PUNCTUATION.matcher(" " + folded + " ").replaceAll(" ");
     }
 
     private static Stream<String> decodings(String text) {

@@ -122,6 +122,34 @@ final class NegativeAssertionsTest {
     }
 
     @Test
+    void valueInOtherGroupsIsReported() {
+        String plain = body("card=5500005555555559");
+        String grouped = body("card=5500 0055-5555 5559.");
+        String pattern = "notContains: '5500005555555559'";
+
+        assertThat(judge(pattern, plain, grouped)).contains("has the value in body");
+        assertThat(judge("notContains: 5500 0055-5555 5559", grouped, plain))
+                .contains("has the value in body");
+        assertThat(judge(pattern, plain, body("id=15500 0055 5555 5559"))).isEmpty();
+        assertThat(judge(pattern, plain, body("id=5500 0055 5555 55591"))).isEmpty();
+        assertThat(judge("notContains: '123456'", body("pin=123456"), body("at 12:34:56")))
+                .isEmpty();
+    }
+
+    @Test
+    void textsThatLookAlikeAreFoundAndShownWithTheirCodePoints() {
+        String composed = body("Zo\u00e9 Roe");
+        String decomposed = body("Zoe\u0301 Roe");
+
+        assertThat(judge("notContains: Zo\u00e9 Roe", composed, decomposed))
+                .contains("has the value in body");
+        assertThat(judge("contains: {body: Zo\u00e9 Roe}", composed, decomposed))
+                .contains("Zo<U+00E9> Roe", "Zoe<U+0301> Roe");
+        assertThat(judge("contains: {body: Zo\u00e9 Doe}", composed, composed))
+                .doesNotContain("<U+");
+    }
+
+    @Test
     void recordThatSharesOnlySomeFieldsWithThePatternGivesNoWarning() {
         String record = "{severityText: DEBUG, body: {stringValue: %s}}";
 
