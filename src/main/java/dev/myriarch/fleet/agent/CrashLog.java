@@ -61,12 +61,17 @@ public record CrashLog(String message, List<String> lines) {
         return line.startsWith("{\"level\"") || CONSOLE_RECORD.matcher(line).lookingAt();
     }
 
+    /** Whether a signal ended the collector, which then wrote no exit error. */
+    public boolean wasKilled() {
+        return KILLED.matcher(message).find();
+    }
+
     /**
      * The error with which the collector exited, or else its last record of level error. A
      * collector that was killed wrote no reason, so its earlier errors do not count.
      */
     Optional<String> lastError() {
-        if (KILLED.matcher(message).find()) {
+        if (wasKilled()) {
             return Optional.empty();
         }
         return exitError()

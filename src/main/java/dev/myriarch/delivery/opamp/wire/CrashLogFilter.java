@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Removes pipeline data from the end of a crashed collector's log: what the debug exporter printed,
- * entries of level debug, and the input and attributes in errors about a record. Pure.
+ * entries of level debug, and the input and attributes in errors about a record. Plain text stays
+ * only as part of the exit error, because components print records to standard output. Pure.
  */
 final class CrashLogFilter {
     private static final String COMPONENT = "otelcol.component.id";
@@ -34,20 +35,23 @@ final class CrashLogFilter {
 
     private CrashLogFilter() {}
 
-    static List<String> withoutPipelineData(List<String> lines) {
+    static List<String> withoutPipelineData(CrashLog log) {
+        List<String> lines =
+                log.wasKilled()
+                        ? log.lines().stream().filter(CrashLog::isRecord).toList()
+                        : withoutCutRecord(log.lines());
         List<String> kept = new ArrayList<>();
-        boolean keepsContinuation = true;
-        for (String line : withoutCutRecord(lines)) {
+        // The exit error comes last, and can be longer than the snippet.
+        boolean inExitError = lines.stream().noneMatch(CrashLog::startsEntry);
+        for (String line : lines) {
             if (CrashLog.isRecord(line)) {
                 boolean isOutput = DEBUG_OUTPUT.matcher(line).find();
-                keepsContinuation = !isOutput;
+                inExitError &= !isOutput;
                 if (!isOutput && !DEBUG_ENTRY.matcher(line).find()) {
                     kept.add(withoutInput(line));
                 }
-            } else if (CrashLog.startsEntry(line)) {
-                keepsContinuation = true;
-                kept.add(line);
-            } else if (keepsContinuation) {
+            } else if (inExitError || CrashLog.startsEntry(line)) {
+                inExitError = true;
                 kept.add(line);
             }
         }

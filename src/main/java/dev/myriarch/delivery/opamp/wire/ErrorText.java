@@ -42,10 +42,11 @@ final class ErrorText {
         String log =
                 reported.substring(
                         Math.max(at + CrashLog.SEPARATOR.length(), reported.length() - MAX_LOG));
+        CrashLog crash = new CrashLog(reported.substring(0, at), log.lines().toList());
         // Each line first, so that JSON records are redacted as trees; then what spans lines.
         String redacted =
                 redactor.redactMessage(
-                        CrashLogFilter.withoutPipelineData(log.lines().toList()).stream()
+                        CrashLogFilter.withoutPipelineData(crash).stream()
                                 .map(line ->
                                         line.startsWith("{") ? redactor.redactMessage(line) : line)
                                 .collect(Collectors.joining("\n")));

@@ -2,11 +2,28 @@ package dev.myriarch.delivery.opamp.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.agent.CrashLog;
 import org.junit.jupiter.api.Test;
 
 final class CrashLogFilterTest {
     private static String filtered(String log) {
-        return String.join("\n", CrashLogFilter.withoutPipelineData(log.lines().toList())) + "\n";
+        return filtered(1, log);
+    }
+
+    private static String filtered(int exitCode, String log) {
+        CrashLog crash = new CrashLog("exit code=" + exitCode, log.lines().toList());
+        return String.join("\n", CrashLogFilter.withoutPipelineData(crash)) + "\n";
+    }
+
+    @Test
+    void standardOutputOfAComponentIsDropped() {
+        String record = "{\"level\":\"info\",\"msg\":\"Everything is ready\"}\n";
+        String output = "LogRecord #0\nBody: Str(4111)\nFlags: 0\n";
+        String error = "Error: cannot start:\n" + record + "port in use\n";
+
+        assertThat(filtered(1, record + output + error)).isEqualTo(record + error);
+        assertThat(filtered(-1, record + output + "Error: 4111\n")).isEqualTo(record);
+        assertThat(filtered(-1, output)).isBlank();
     }
 
     @Test
