@@ -94,7 +94,8 @@ public record Expectation(
     /** Shows a no-break space or a combining accent. */
     private static String escaped(String text) {
         return text.codePoints()
-                .mapToObj(each -> each < 0x80 ? Character.toString(each) : "<U+%04X>".formatted(each))
+                .mapToObj(
+                        each -> each < 0x80 ? Character.toString(each) : "<U+%04X>".formatted(each))
                 .collect(Collectors.joining());
     }
 

@@ -46,7 +46,8 @@ final class LooseSearch {
         }
         StringBuilder joined = new StringBuilder();
         BitSet boundaries = new BitSet();
-        for (char character : words.toCharArray()) {
+        for (int index = 0; index < words.length(); index++) {
+            char character = words.charAt(index);
             if (character == ' ') {
                 boundaries.set(joined.length());
             } else {
