@@ -126,7 +126,8 @@ final class PackageTable {
                 core("blueprint", "redaction: explanations show values").with("com.google.re2j"),
                 core(
                                 "gitops",
-                                "blueprint, blueprint.collector, blueprint.render: a snapshot holds blueprints and renders samples")
+                                "blueprint, blueprint.collector, blueprint.render: a snapshot holds blueprints and renders samples",
+                                "redaction: finds the secrets of a revision")
                         .with("com.google.re2j"),
                 adapter(
                         "gitops.pg",

@@ -18,6 +18,7 @@ import dev.myriarch.fleet.gitops.pg.ReconciledRevision;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.GitopsSyncer;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
+import dev.myriarch.fleet.gitops.sync.ServerSecrets;
 import dev.myriarch.lib.base.Tracer;
 import dev.myriarch.lib.base.Transactions;
 import dev.myriarch.lib.db.GroupCommitDatabase;
@@ -26,6 +27,7 @@ import dev.myriarch.lib.http.filter.HttpMetrics;
 import dev.myriarch.lib.metrics.JvmMetrics;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.lib.outbound.Outbound;
+import dev.myriarch.lib.redaction.KnownSecrets;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.AdmissionDelays;
 import dev.myriarch.platform.cluster.EventBus;
@@ -69,7 +71,8 @@ public record Core(
             AssignmentService assignment,
             RevisionCache revisions,
             GitopsSyncer syncer,
-            RenderLimiter renderings) {}
+            RenderLimiter renderings,
+            ServerSecrets secrets) {}
 
     /** The collector versions that fleets are to have. */
     record Versions(
@@ -140,7 +143,14 @@ public record Core(
                 ground,
                 stores,
                 new Repository(
-                        source, snapshot, assignment, revisions, syncer, new RenderLimiter(clock)),
+                        source,
+                        snapshot,
+                        assignment,
+                        revisions,
+                        syncer,
+                        new RenderLimiter(clock),
+                        new ServerSecrets(
+                                snapshot::current, new KeyValueStorePg(ground.database(), clock))),
                 versions,
                 tracer);
     }
@@ -179,6 +189,11 @@ public record Core(
                 "myriarch_db_reads_waiting",
                 "Agent reads waiting to be batched.",
                 agents::waitingReads);
+    }
+
+    /** The values that are removed from everything that the server stores from agents or sends. */
+    public KnownSecrets knownSecrets() {
+        return repository.secrets().current();
     }
 
     public InstantSource clock() {

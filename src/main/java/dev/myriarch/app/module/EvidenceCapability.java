@@ -36,7 +36,8 @@ public final class EvidenceCapability implements Capability {
                                                 .repository()
                                                 .rendered()
                                                 .layers(fleet, new ConfigHash(hash)),
-                                rollout -> files(artifacts, rollout)),
+                                rollout -> files(artifacts, rollout),
+                                statement -> core.knownSecrets().removeFrom(statement)),
                         keys(core, key)::current);
     }
 

@@ -74,7 +74,10 @@ public final class NotificationsCapability implements Capability {
                                 settings.channels(),
                                 core.outbound().http(),
                                 publicUrl,
-                                new Notifier.Memory(values, states),
+                                new Notifier.Memory(
+                                        values,
+                                        states,
+                                        text -> core.knownSecrets().removeFrom(text)),
                                 core.clock(),
                                 Notifier.Patience.DEFAULT,
                                 (channel, succeeded) ->

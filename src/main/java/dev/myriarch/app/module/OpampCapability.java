@@ -143,7 +143,7 @@ public final class OpampCapability implements Capability {
     /** The same on every replica: equal secrets have equal markers. */
     public SecretRedactor redactor() {
         byte[] key = keys.findOrCreate("redaction/key", this::newKey);
-        return new SecretRedactor(key, SettingSecrets.bundled());
+        return new SecretRedactor(key, SettingSecrets.bundled()).knowing(core::knownSecrets);
     }
 
     private OpampPorts.Packages packages() {

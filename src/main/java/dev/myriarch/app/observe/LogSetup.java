@@ -1,8 +1,12 @@
 package dev.myriarch.app.observe;
 
 import dev.myriarch.app.serverconfig.TelemetryConfig;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.logging.ConsoleHandler;
+import java.util.logging.Filter;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -63,6 +67,17 @@ public final class LogSetup {
     public static AutoCloseable also(Handler handler) {
         ROOT.addHandler(handler);
         return () -> ROOT.removeHandler(handler);
+    }
+
+    /** Applies {@code redaction} to what the current handlers log, until the result is closed. */
+    public static AutoCloseable redact(UnaryOperator<String> redaction) {
+        List<Runnable> undo = new ArrayList<>();
+        for (Handler handler : ROOT.getHandlers()) {
+            Filter previous = handler.getFilter();
+            handler.setFilter(new RedactingLogFilter(previous, redaction));
+            undo.add(() -> handler.setFilter(previous));
+        }
+        return () -> undo.forEach(Runnable::run);
     }
 
     /** From now on the lines for programs name this replica. */

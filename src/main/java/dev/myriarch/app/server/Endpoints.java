@@ -182,6 +182,7 @@ final class Endpoints {
                                 IdempotencyFilter.REPLAYED),
                         new DeprecationFilter(),
                         auth,
+                        new KnownSecretsFilter(core::knownSecrets),
                         new QueryCheck(),
                         new IdempotencyFilter(
                                 new KeyValueStorePg(core.database(), core.clock()), core.clock())),

@@ -26,6 +26,7 @@ import dev.myriarch.app.module.ReleasesCapability;
 import dev.myriarch.app.module.ReplicasCapability;
 import dev.myriarch.app.module.RetentionCapability;
 import dev.myriarch.app.module.RolloutCapability;
+import dev.myriarch.app.module.SecretsCapability;
 import dev.myriarch.app.module.SiteRelays;
 import dev.myriarch.app.module.SystemCapability;
 import dev.myriarch.app.observe.JobMetrics;
@@ -68,6 +69,7 @@ public final class Server {
         JobRunner jobs =
                 lifecycle.add(
                         "jobs", new JobRunner(core.leadership(), new JobMetrics(core.metrics())));
+        SecretsCapability secrets = new SecretsCapability(core, lifecycle);
         AuthCapability auth = new AuthCapability(settings, core, lifecycle);
         lifecycle.add("listener", () -> listener.stop(settings.timings().stopLimit()));
         ReadOnlyCapability readOnly = new ReadOnlyCapability(core, lifecycle);
@@ -131,6 +133,7 @@ public final class Server {
                 new ReplicasCapability(settings, core, opamp.server(), lifecycle);
         List<Capability> capabilities =
                 List.of(
+                        secrets,
                         auth,
                         agents,
                         fleets,

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Something that people are told.
@@ -32,6 +33,14 @@ public record Notification(
         Map<String, String> shown = new LinkedHashMap<>();
         facts.forEach((name, value) -> shown.put(name, cut(value, LONGEST_FACT)));
         facts = Collections.unmodifiableMap(shown);
+    }
+
+    /** With {@code redaction} applied to every text that a receiver shows. */
+    public Notification redacted(UnaryOperator<String> redaction) {
+        Map<String, String> redacted = new LinkedHashMap<>(facts);
+        redacted.replaceAll((_, value) -> redaction.apply(value));
+        return new Notification(
+                event, key, redaction.apply(title), redaction.apply(summary), redacted, path, at);
     }
 
     private static String cut(String text, int length) {

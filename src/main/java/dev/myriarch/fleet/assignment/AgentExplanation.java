@@ -54,7 +54,7 @@ public record AgentExplanation(
         AgentExplanation without =
                 new AgentExplanation(
                         snapshot.revision(),
-                        facts.labels(),
+                        snapshot.secrets().redactLabels(facts.labels()),
                         verdicts,
                         Optional.empty(),
                         "",
@@ -74,7 +74,7 @@ public record AgentExplanation(
                         history.assigned(fleet).orElse(new FleetSource(snapshot, fleet));
                 yield new AgentExplanation(
                         source.revision().revision(),
-                        facts.labels(),
+                        snapshot.secrets().redactLabels(facts.labels()),
                         verdicts,
                         Optional.of(fleet),
                         lock.orElse(""),

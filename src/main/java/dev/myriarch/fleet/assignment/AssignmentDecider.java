@@ -68,7 +68,7 @@ public final class AssignmentDecider {
             AssignmentHistory history) {
         Snapshot snapshot = history.evaluated();
         AgentFacts facts = AgentFacts.of(snapshot, agent);
-        Map<String, String> labels = facts.labels();
+        Map<String, String> labels = snapshot.secrets().redactStoredLabels(facts.labels());
         Outcome unassigned = Outcome.unassigned(agent.assignment(), labels);
         if (!facts.isAssignable()) {
             return unassigned.decision(Result.UNASSIGNED, "");

@@ -60,7 +60,10 @@ public record HypotheticalAgent(
                         context.parameters(),
                         components,
                         version(agent, attributes)),
-                snapshot.inventory(AttributeView.of(reported, Map.of(), labels)).labels(),
+                snapshot.secrets()
+                        .redactLabels(
+                                snapshot.inventory(AttributeView.of(reported, Map.of(), labels))
+                                        .labels()),
                 agent.map(AgentFacts::isAssignable).orElse(true));
     }
 

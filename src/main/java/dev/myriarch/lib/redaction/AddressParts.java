@@ -29,7 +29,7 @@ final class AddressParts {
                 at = partEnd(text, start);
                 String part = text.substring(start, at);
                 if (RandomText.isRandom(part)) {
-                    out.append(text, copied, start).append(redactor.marker(part));
+                    out.append(text, copied, start).append(redactor.hide(part, Secrecy.POSSIBLE));
                     copied = at;
                 }
             }

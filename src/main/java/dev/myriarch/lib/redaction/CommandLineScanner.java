@@ -52,7 +52,7 @@ final class CommandLineScanner {
 
     private int hide(int from, int to) {
         if (from < to) {
-            out.append(text, copied, from).append(redactor.marker(text.substring(from, to)));
+            out.append(text, copied, from).append(redactor.hide(text.substring(from, to)));
             copied = to;
         }
         return to;

@@ -22,17 +22,78 @@ public final class ConfigLocation {
         SECRET
     }
 
+    /** A location at which only values that look generated are secrets. */
+    public static final ConfigLocation IF_GENERATED =
+            new ConfigLocation(
+                    Scope.DOUBTFUL, Grade.of(Secrecy.POSSIBLE), DescribedLocation.UNKNOWN);
+
+    /**
+     * How sure it is that a value which the scope hides is a secret.
+     *
+     * @param scope as it would be without the names in component IDs: {@code filelog/token-service}
+     *     is no evidence
+     */
+    private record Grade(Scope scope, boolean inHeaders, Secrecy secrecy) {
+        static final Grade OPEN = new Grade(Scope.OPEN, false, Secrecy.PRIVATE);
+
+        /** Below {@code api}, where {@code key} is an API key. */
+        static final Grade API = new Grade(Scope.OPEN, false, Secrecy.CERTAIN);
+
+        static Grade of(Secrecy secrecy) {
+            return new Grade(Scope.SECRET, false, secrecy);
+        }
+
+        Grade below(String id, boolean nested, Optional<NamedPair> pair, Handling handling) {
+            String key = nested && id.indexOf('/') > 0 ? id.substring(0, id.indexOf('/')) : id;
+            Scope next = ConfigLocation.scope(scope, key, nested, pair, handling);
+            if (next == Scope.OPEN) {
+                return OPEN;
+            }
+            return new Grade(
+                    next,
+                    inHeaders || HeaderNames.isSection(key, nested),
+                    inHeaders ? ofHeader(name(key, pair)) : ofSetting(key, nested, handling));
+        }
+
+        private static Secrecy ofHeader(String name) {
+            if (SecretNames.isConclusive(name, false) || SecretNames.isKey(name)) {
+                return SecretNames.isHarmlessKey(name) ? Secrecy.POSSIBLE : Secrecy.CERTAIN;
+            }
+            return HeaderNames.isDescriptive(name) ? Secrecy.PRIVATE : Secrecy.POSSIBLE;
+        }
+
+        /** The value of a pair is never certain: processors overwrite secrets with such pairs. */
+        private Secrecy ofSetting(String key, boolean nested, Handling handling) {
+            boolean isCertain =
+                    SecretNames.isConclusive(key, nested)
+                            || (handling == Handling.HIDDEN && !SecretNames.isHarmlessField(key))
+                            || (scope == Scope.SECRET && key.equals(INLINE))
+                            || (equals(API) && key.equals("key"));
+            return isCertain ? Secrecy.CERTAIN : Secrecy.POSSIBLE;
+        }
+    }
+
+    /** The content of what the enclosing key names, as in {@code htpasswd::inline}. */
+    private static final String INLINE = "inline";
+
     private final Scope scope;
+    private final Grade grade;
     private final DescribedLocation described;
 
-    private ConfigLocation(Scope scope, DescribedLocation described) {
+    private ConfigLocation(Scope scope, Grade grade, DescribedLocation described) {
         this.scope = scope;
+        this.grade = grade;
         this.described = described;
     }
 
     /** The configuration as a whole. */
     public static ConfigLocation root(DescribedLocation described) {
-        return new ConfigLocation(Scope.OPEN, described);
+        return new ConfigLocation(Scope.OPEN, Grade.OPEN, described);
+    }
+
+    /** A location at which every value is a secret. */
+    public static ConfigLocation secret(Secrecy secrecy) {
+        return new ConfigLocation(Scope.SECRET, Grade.of(secrecy), DescribedLocation.UNKNOWN);
     }
 
     /**
@@ -67,22 +128,32 @@ public final class ConfigLocation {
      */
     public ConfigLocation below(String key, boolean nested, Optional<NamedPair> pair) {
         DescribedLocation field = described.below(key);
-        return new ConfigLocation(scope(key, nested, pair, field.handling()), field);
+        Handling handling = field.handling();
+        Scope next = scope(scope, key, nested, pair, handling);
+        if (next == Scope.OPEN) {
+            return new ConfigLocation(next, key.equals("api") ? Grade.API : Grade.OPEN, field);
+        }
+        return new ConfigLocation(next, grade.below(key, nested, pair, handling), field);
     }
 
-    private Scope scope(String key, boolean nested, Optional<NamedPair> pair, Handling handling) {
+    private static String name(String key, Optional<NamedPair> pair) {
+        boolean value = key.equals("value") || key.equals("default_value");
+        return value ? pair.map(NamedPair::name).orElse(key) : key;
+    }
+
+    private static Scope scope(
+            Scope above, String key, boolean nested, Optional<NamedPair> pair, Handling handling) {
         if (handling == Handling.HIDDEN) {
             return Scope.SECRET;
         }
         if (!nested && pair.filter(each -> each.nameKey().equals(key)).isPresent()) {
             return Scope.OPEN;
         }
-        boolean value = key.equals("value") || key.equals("default_value");
-        String name = value ? pair.map(NamedPair::name).orElse(key) : key;
+        String name = name(key, pair);
         if (SecretNames.isCertain(name)) {
             return Scope.SECRET;
         }
-        return switch (scope) {
+        return switch (above) {
             case SECRET -> belowSecret(key, nested, handling);
             case HEADERS -> belowHeaders(name, nested);
             case OPEN, DOUBTFUL -> belowOther(name, nested, handling);
@@ -90,7 +161,9 @@ public final class ConfigLocation {
     }
 
     private static Scope belowSecret(String key, boolean nested, Handling handling) {
-        boolean harmless = handling == Handling.SHOWN || SecretNames.isHarmlessField(key);
+        boolean harmless =
+                (handling == Handling.SHOWN && !key.equals(INLINE))
+                        || SecretNames.isHarmlessField(key);
         return nested || !harmless ? Scope.SECRET : Scope.OPEN;
     }
 
@@ -116,9 +189,18 @@ public final class ConfigLocation {
     public ConfigLocation element() {
         DescribedLocation element = described.element();
         boolean names = scope == Scope.HEADERS && element.handling() == Handling.SHOWN;
-        return new ConfigLocation(
-                element.handling() == Handling.HIDDEN ? Scope.SECRET : names ? Scope.OPEN : scope,
-                element);
+        if (element.handling() == Handling.HIDDEN) {
+            return new ConfigLocation(
+                    Scope.SECRET, grade.inHeaders() ? grade : Grade.of(Secrecy.CERTAIN), element);
+        }
+        return names
+                ? new ConfigLocation(Scope.OPEN, Grade.OPEN, element)
+                : new ConfigLocation(scope, grade, element);
+    }
+
+    /** Of a value that {@link #isSecret} here. */
+    Secrecy secrecy() {
+        return grade.secrecy();
     }
 
     /** Whether the scalar {@code value} is a secret as a whole when it stands here. */

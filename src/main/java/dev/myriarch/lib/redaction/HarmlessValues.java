@@ -10,7 +10,16 @@ final class HarmlessValues {
     private static final Set<String> BLOCKS = Set.of("|", "|-", "|+", ">", ">-", ">+", "-");
 
     private static final Set<String> SCHEMES =
-            Set.of("bearer", "basic", "digest", "negotiate", "token", "apikey", "splunk", "bot");
+            Set.of(
+                    "bearer",
+                    "basic",
+                    "digest",
+                    "negotiate",
+                    "token",
+                    "apikey",
+                    "api-token",
+                    "splunk",
+                    "bot");
 
     /** How regular expressions and formats go on after the name of a secret. */
     private static final List<String> EXPRESSIONS =

@@ -28,7 +28,36 @@ final class HeaderNames {
     private static final List<String> LISTS_OF_NAMES =
             List.of("allow", "expos", "includ", "exclud", "ignor", "drop", "forward", "extract");
 
+    /** Headers that select a tenant or describe the request, and grant no access. */
+    private static final List<String> DESCRIPTIVE_ENDS =
+            List.of(
+                    "orgid",
+                    "tenant",
+                    "tenantid",
+                    "dataset",
+                    "protocol",
+                    "version",
+                    "format",
+                    "encoding",
+                    "compression",
+                    "type",
+                    "region",
+                    "environment",
+                    "source",
+                    "name",
+                    "namespace",
+                    "index",
+                    "stream",
+                    "table",
+                    "database",
+                    "project",
+                    "projectid");
+
     private HeaderNames() {}
+
+    static boolean isDescriptive(String name) {
+        return DESCRIPTIVE_ENDS.stream().anyMatch(SecretNames.normal(name)::endsWith);
+    }
 
     static boolean isHarmless(String name) {
         return HARMLESS.contains(SecretNames.normal(name));

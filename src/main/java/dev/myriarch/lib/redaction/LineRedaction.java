@@ -99,9 +99,7 @@ final class LineRedaction {
     }
 
     private ConfigLocation above() {
-        return levels.isEmpty()
-                ? ConfigLocation.root(redactor.described())
-                : levels.peek().location();
+        return levels.isEmpty() ? redactor.root() : levels.peek().location();
     }
 
     private String item(String line, int column, ConfigLocation location) {
@@ -113,7 +111,7 @@ final class LineRedaction {
         String text = line.substring(from).stripTrailing();
         String end = isQuote(line.charAt(column)) ? text.substring(text.length() - 1) : "";
         return line.substring(0, from)
-                + redactor.redactValue(text.substring(0, text.length() - end.length()))
+                + redactor.hideUnlessHarmless(text.substring(0, text.length() - end.length()))
                 + end;
     }
 
@@ -149,7 +147,7 @@ final class LineRedaction {
         }
         String secret = unquote(text);
         return location.isSecret(secret) && !SecretNames.isHarmlessValue(secret)
-                ? line.substring(0, from) + quoted(redactor.marker(secret))
+                ? line.substring(0, from) + quoted(redactor.hide(secret, location.secrecy()))
                 : line;
     }
 
@@ -162,16 +160,17 @@ final class LineRedaction {
         }
         String whole = unquote(text);
         if (location.isSecret(whole) && !SecretNames.isHarmlessValue(whole)) {
-            return quoted(redactor.marker(whole));
+            return quoted(redactor.hide(whole, location.secrecy()));
         }
         Matcher matcher = FLOW.matcher(text);
         StringBuilder out = new StringBuilder(text.length());
         int copied = 0;
         while (matcher.find()) {
             String value = unquote(matcher.group(2));
-            if (location.below(matcher.group(1), false, Optional.empty()).isSecret(value)
-                    && !SecretNames.isHarmlessValue(value)) {
-                out.append(text, copied, matcher.start(2)).append(quoted(redactor.marker(value)));
+            ConfigLocation below = location.below(matcher.group(1), false, Optional.empty());
+            if (below.isSecret(value) && !SecretNames.isHarmlessValue(value)) {
+                out.append(text, copied, matcher.start(2))
+                        .append(quoted(redactor.hide(value, below.secrecy())));
                 copied = matcher.end(2);
             }
         }

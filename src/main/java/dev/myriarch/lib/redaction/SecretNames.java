@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Tells keys that name a secret. */
-public final class SecretNames {
+/** Recognizes keys that name a secret. */
+final class SecretNames {
     private static final String SEPARATORS = "-_. ";
 
     private static final List<String> PARTS =
@@ -44,6 +44,26 @@ public final class SecretNames {
             Set.of("pwd", "pass", "pat", "bearer", "jwt", "hmac", "userinfo");
 
     private static final List<String> ENDS = List.of("pwd", "community");
+
+    /** Abbreviations that count only as the last word: {@code db_pass}, but not {@code bypass}. */
+    private static final List<String> LAST_WORDS = List.of("pass", "pw");
+
+    /** Names in which a pass is a run over the data, or a directive of nginx. */
+    private static final List<String> OTHER_PASSES =
+            List.of(
+                    "firstpass",
+                    "secondpass",
+                    "singlepass",
+                    "multipass",
+                    "onepass",
+                    "twopass",
+                    "checkpass",
+                    "cgipass",
+                    "uwsgipass",
+                    "grpcpass");
+
+    /** Lists of secrets. */
+    private static final List<String> PLURALS = List.of("tokens", "passwords", "apikeys");
 
     /** Words before "key" that make it a lookup key, as in "cache_key", and not a secret. */
     private static final List<String> HARMLESS_KEYS =
@@ -172,16 +192,11 @@ public final class SecretNames {
     private SecretNames() {}
 
     /**
-     * Whether a value is a secret by the name that people gave it, such as that of a parameter.
-     * Case, dashes, underscores, dots and blanks do not matter. A name that only ends with the word
-     * key may be that of a site as well, so there the value has to look like a key.
+     * Whether the value of an attribute is a secret by its name. Case, dashes, underscores, dots
+     * and blanks do not matter. Fleets select by attributes, and a name that only ends with the
+     * word key may be that of a site as well, so there the value has to look like a key.
      */
-    public static boolean isSecret(String name, String value) {
-        return isCertain(name) || isDrawnKey(name, value);
-    }
-
-    /** Like {@link #isSecret}, for an attribute of an agent; fleets are selected by them. */
-    public static boolean isSecretAttribute(String name, String value) {
+    static boolean isSecretAttribute(String name, String value) {
         return isCertainInText(name) || isDrawnKey(name, value);
     }
 
@@ -191,13 +206,41 @@ public final class SecretNames {
 
     /** Whether {@code key} ends with the word key: {@code ingest_key}, {@code ingestKey}. */
     static boolean isKey(String key) {
-        int start = key.length() - "key".length();
-        if (start < 0 || !key.regionMatches(true, start, "key", 0, "key".length())) {
+        return endsWithWord(key, "key");
+    }
+
+    private static boolean endsWithWord(String key, String word) {
+        int start = key.length() - word.length();
+        if (start < 0 || !key.regionMatches(true, start, word, 0, word.length())) {
             return false;
         }
         return start == 0
                 || SEPARATORS.indexOf(key.charAt(start - 1)) >= 0
-                || (key.charAt(start) == 'K' && !Character.isUpperCase(key.charAt(start - 1)));
+                || (Character.isUpperCase(key.charAt(start))
+                        && !Character.isUpperCase(key.charAt(start - 1)));
+    }
+
+    /** {@code smtp_pass}, {@code rootPw}; the words alone are too common in texts. */
+    private static boolean abbreviatesPassword(String key) {
+        for (String word : LAST_WORDS) {
+            if (key.length() > word.length() && endsWithWord(key, word)) {
+                return OTHER_PASSES.stream().noneMatch(normal(key)::endsWith);
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Whether the name ends with what it holds, like {@code client_secret}. Others that {@link
+     * #isCertain} matches may only concern a secret, like {@code secret_namespace}.
+     */
+    static boolean isConclusive(String key, boolean nested) {
+        String name = normal(key);
+        return (nested ? PLURALS : PARTS).stream().anyMatch(name::endsWith)
+                || (!nested
+                        && (ENDS.stream().anyMatch(name::endsWith)
+                                || isCertainInText(key)
+                                || WHOLE.contains(name)));
     }
 
     /**
@@ -219,7 +262,7 @@ public final class SecretNames {
         if (NOT_CERTAIN.contain(key)) {
             return false;
         }
-        boolean certain = namesSecret(normal(key));
+        boolean certain = namesSecret(normal(key)) || abbreviatesPassword(key);
         if (!certain) {
             NOT_CERTAIN.add(key);
         }
@@ -236,7 +279,7 @@ public final class SecretNames {
     }
 
     /** True for a field that is no secret even where the mapping around it is named after one. */
-    public static boolean isHarmlessField(String key) {
+    static boolean isHarmlessField(String key) {
         String name = normal(key);
         return HARMLESS_FIELDS.contains(name)
                 || HARMLESS_FIELD_ENDS.stream().anyMatch(name::endsWith);
@@ -244,10 +287,10 @@ public final class SecretNames {
 
     private static boolean isCertainInText(String key) {
         String name = normal(key);
-        return ENDS_IN_TEXT.stream().anyMatch(name::endsWith);
+        return ENDS_IN_TEXT.stream().anyMatch(name::endsWith) || abbreviatesPassword(key);
     }
 
-    /** Like {@link #isSecret}, for the name before a colon in a text for people. */
+    /** Whether the name before a colon in a text for people is that of a secret. */
     static boolean isSecretInText(String key) {
         return isCertainInText(key)
                 // A file may be called server.key.
@@ -280,33 +323,22 @@ public final class SecretNames {
 
     /**
      * True for values that are no secret themselves: nothing, references to variables that the
-     * collector resolves, with the scheme of an authorization or without, or what is redacted
-     * already.
+     * collector resolves and whose defaults are harmless, with the scheme of an authorization or
+     * without, or what is redacted already.
      */
-    public static boolean isHarmlessValue(String value) {
+    static boolean isHarmlessValue(String value) {
+        if (!value.contains("${")) {
+            return isHarmlessLiteral(value);
+        }
+        String rest = References.withDefaults(value).replace(References.UNRESOLVED, "").strip();
+        String first = rest.split(" ", 2)[0];
+        return isHarmlessLiteral(
+                HarmlessValues.isScheme(first) ? rest.substring(first.length()).strip() : rest);
+    }
+
+    private static boolean isHarmlessLiteral(String value) {
         return (value.startsWith("[REDACTED") && value.indexOf(']') == value.length() - 1)
                 || HARMLESS_VALUES.contains(value)
-                || value.chars().allMatch(character -> character == '*')
-                || (value.contains("${") && isHarmlessRest(withoutReferences(value).strip()));
-    }
-
-    private static boolean isHarmlessRest(String text) {
-        return text.isEmpty() || HarmlessValues.isScheme(text);
-    }
-
-    private static String withoutReferences(String text) {
-        StringBuilder rest = new StringBuilder();
-        int at = 0;
-        int start = text.indexOf("${");
-        while (start >= 0) {
-            int end = text.indexOf('}', start);
-            if (end < 0) {
-                break;
-            }
-            rest.append(text, at, start);
-            at = end + 1;
-            start = text.indexOf("${", at);
-        }
-        return rest.append(text, at, text.length()).toString();
+                || value.chars().allMatch(character -> character == '*');
     }
 }

@@ -1,6 +1,8 @@
 package dev.myriarch.lib.redaction;
 
 import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Finds secrets that are named where they stand, in any text: {@code password=…}, {@code
@@ -8,6 +10,11 @@ import java.util.Locale;
  * character is looked at a bounded number of times. Confined to one call.
  */
 final class SecretPairs {
+    private static final Set<String> GENERATED =
+            Set.of("token", "credential", "credentials", "authorization");
+
+    private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]{1,15}");
+
     private final String text;
     private final PairSyntax syntax;
     private final SecretRedactor redactor;
@@ -52,7 +59,8 @@ final class SecretPairs {
         if (!secret) {
             return at + 1;
         }
-        int start = at + 1;
+        // The name of a variable, as in ${env:API_TOKEN:-default}.
+        int start = text.startsWith(":-", at) && isInReference(name) ? at + 2 : at + 1;
         while (start < text.length() && "=>".indexOf(text.charAt(start)) >= 0) {
             start++;
         }
@@ -64,12 +72,12 @@ final class SecretPairs {
             return at + 1;
         }
         PairSyntax.Span value = syntax.value(start, wholeLine);
-        if (HarmlessValues.isHarmless(
-                text.substring(value.start(), value.end()), apart, start < value.start())) {
+        String found = text.substring(value.start(), value.end());
+        if (HarmlessValues.isHarmless(found, apart, start < value.start())
+                || (apart && !assigned && start == value.start() && isProse(name, found))) {
             return value.end();
         }
-        out.append(text, copied, value.start())
-                .append(redactor.marker(text.substring(value.start(), value.end())));
+        out.append(text, copied, value.start()).append(redactor.hide(found));
         copied = value.end();
         return value.end();
     }
@@ -83,6 +91,23 @@ final class SecretPairs {
                 && text.charAt(next) == '='
                 && text.charAt(next + 1) != '='
                 && !Character.isWhitespace(text.charAt(next + 1));
+    }
+
+    private boolean isInReference(PairSyntax.Span name) {
+        return text.startsWith("${env:", name.start() - "${env:".length())
+                || text.startsWith("${", name.start() - "${".length());
+    }
+
+    /**
+     * {@code failed to emit token: consume entries}. Tokens are generated, so in a sentence a plain
+     * word after one continues the sentence. A password can be a plain word.
+     */
+    private boolean isProse(PairSyntax.Span name, String value) {
+        return name.start() > 1
+                && text.charAt(name.start() - 1) == ' '
+                && Character.isLetter(text.charAt(name.start() - 2))
+                && GENERATED.contains(text.substring(name.start(), name.end()))
+                && WORD.matcher(value).matches();
     }
 
     private boolean isParameter(int nameStart) {

@@ -5,6 +5,7 @@ import com.google.re2j.Pattern;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Secrets that show by their form, wherever they stand. The patterns run in linear time. */
@@ -17,10 +18,19 @@ final class SecretPatterns {
     /**
      * @param hint a text that stands wherever the pattern matches
      * @param secret whether what the first group holds is one
+     * @param secrecy of what the first group holds
      */
-    private record Form(String hint, Pattern pattern, Predicate<String> secret) {
+    private record Form(
+            String hint,
+            Pattern pattern,
+            Predicate<String> secret,
+            Function<String, Secrecy> secrecy) {
         static Form of(String hint, String pattern) {
-            return new Form(hint, Pattern.compile(pattern), _ -> true);
+            return of(hint, pattern, _ -> Secrecy.CERTAIN);
+        }
+
+        static Form of(String hint, String pattern, Function<String, Secrecy> secrecy) {
+            return new Form(hint, Pattern.compile(pattern), _ -> true, secrecy);
         }
     }
 
@@ -35,16 +45,21 @@ final class SecretPatterns {
     /** Before the pairs, because the names of pairs are user names here. */
     private static final List<Form> ADDRESSES =
             List.of(
-                    Form.of("://", "[A-Za-z][A-Za-z0-9+.-]*://([^\\s/?#\"'<>]+)@"),
+                    Form.of(
+                            "://",
+                            "[A-Za-z][A-Za-z0-9+.-]*://([^\\s/?#\"'<>]+)@",
+                            SecretPatterns::ofUserInfo),
                     // As Go drivers write it: root:secret@tcp(host:3306)/database.
                     Form.of("@", "\\b[A-Za-z0-9_.%+-]+:([^\\s/]\\S*?)@[a-z0-9]+\\("),
                     Form.of(
                             "@",
-                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@(?:/|[A-Za-z0-9.-]+:\\d{2,5}\\b)"),
+                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@(?:/|[A-Za-z0-9.-]+:\\d{2,5}\\b)",
+                            FoundSecret::ofFreeText),
                     // A collector logs endpoints without their scheme.
                     Form.of(
                             "@",
-                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@[A-Za-z][A-Za-z0-9-]*\\.[A-Za-z][A-Za-z0-9.-]*[:/\\\\]"));
+                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@[A-Za-z][A-Za-z0-9-]*\\.[A-Za-z][A-Za-z0-9.-]*[:/\\\\]",
+                            FoundSecret::ofFreeText));
 
     private static final List<Form> TOKENS =
             List.of(
@@ -53,11 +68,13 @@ final class SecretPatterns {
                             Pattern.compile("(?i)\\bbearer[ \\t]+([A-Za-z0-9._~+/-]{8,}=*)"),
                             token ->
                                     !token.equalsIgnoreCase("authentication")
-                                            && !token.equalsIgnoreCase("authorization")),
+                                            && !token.equalsIgnoreCase("authorization"),
+                            FoundSecret::ofFreeText),
                     new Form(
                             " ",
                             Pattern.compile("(?i)\\bbasic[ \\t]+([A-Za-z0-9+/]{4,}={0,2})"),
-                            SecretPatterns::isBasic),
+                            SecretPatterns::isBasic,
+                            _ -> Secrecy.CERTAIN),
                     Form.of("myr", "\\b(myr[aed]_[A-Za-z0-9_-]{8,}(?:\\.[A-Za-z0-9_-]+)*)"),
                     Form.of("gh", "\\b(gh[pousr]_[A-Za-z0-9]{16,255})"),
                     Form.of("github_pat_", "\\b(github_pat_[A-Za-z0-9_]{16,255})"),
@@ -122,7 +139,7 @@ final class SecretPatterns {
             String secret = matcher.group(1);
             boolean shows = SecretNames.isHarmlessValue(secret) || !form.secret().test(secret);
             out.append(text, copied, matcher.start(1));
-            out.append(shows ? secret : redactor.marker(secret));
+            out.append(shows ? secret : redactor.hide(secret, form.secrecy().apply(secret)));
             copied = matcher.end(1);
         } while (matcher.find());
         return out.append(text, copied, text.length()).toString();
@@ -147,6 +164,14 @@ final class SecretPatterns {
             from = markers.end();
         }
         return out.append(step.apply(text.substring(from))).toString();
+    }
+
+    /** Without a password it is a user name, or a key as in the address of a Sentry project. */
+    private static Secrecy ofUserInfo(String userInfo) {
+        if (References.withDefaults(userInfo).contains(":")) {
+            return Secrecy.CERTAIN;
+        }
+        return KnownSecrets.isDistinctive(userInfo) ? Secrecy.POSSIBLE : Secrecy.PRIVATE;
     }
 
     /** RFC 7617: a user and a password. */

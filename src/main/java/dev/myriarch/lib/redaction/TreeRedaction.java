@@ -53,7 +53,7 @@ final class TreeRedaction {
             boolean nested = entry instanceof Value.Mapping || entry instanceof Value.Sequence;
             ConfigLocation below = location.below(key, nested, pair);
             redacted.put(
-                    isSpent(key) ? SecretRedactor.HIDDEN : redactor.redactMessage(key),
+                    isSpent(key) ? SecretRedactor.HIDDEN : redactor.redactForms(key),
                     entry instanceof Value.Sequence(List<Value> elements)
                             ? list(elements, below, program(entries))
                             : redact(entry, below));
@@ -83,7 +83,7 @@ final class TreeRedaction {
                     secret != CommandWords.NONE && each instanceof Value.Text(String text)
                             ? Value.of(
                                     text.substring(0, secret)
-                                            + redactor.redactValue(text.substring(secret)))
+                                            + redactor.hideUnlessHarmless(text.substring(secret)))
                             : redact(each, element));
         }
         return new Value.Sequence(redacted);
@@ -97,11 +97,12 @@ final class TreeRedaction {
         if (isSpent(text)) {
             return SecretRedactor.HIDDEN;
         }
-        return location.isSecret(text) ? redactor.redactValue(text) : redactor.redactMessage(text);
+        return redactor.redactScalar(text, location);
     }
 
     private Value number(Value value, String text, ConfigLocation location) {
-        return location.isSecret(text) ? Value.of(redactor.marker(text)) : value;
+        String shown = location.isSecret(text) ? redactor.hide(text, location.secrecy()) : text;
+        return shown.equals(text) ? value : Value.of(shown);
     }
 
     private boolean isSpent(String text) {

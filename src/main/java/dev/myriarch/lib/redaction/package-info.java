@@ -1,6 +1,7 @@
 /**
- * Removes secrets from configurations, messages and values before they are stored, sent, shown or
- * logged. Pure, and limited in time and memory for any input. Start with {@link SecretRedactor}.
+ * Finds secrets, and removes them from configurations, messages and values before they are stored,
+ * sent, shown or logged. Pure, and limited in time and memory for any input. Start with {@link
+ * SecretRedactor}.
  */
 @NullMarked
 package dev.myriarch.lib.redaction;

@@ -93,6 +93,11 @@ public final class Template {
         return references;
     }
 
+    /** The texts that it can produce, each as literal parts and printed inputs. */
+    public List<List<TemplateOutline.Part>> outline() {
+        return TemplateOutline.of(nodes);
+    }
+
     /**
      * The value of a whole expression with its type, of any other text a {@link Value.Text}.
      *

@@ -2,7 +2,8 @@ package dev.myriarch.myrctl.adopt;
 
 import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.redaction.SecretNames;
+import dev.myriarch.lib.redaction.KnownSecrets;
+import dev.myriarch.lib.redaction.Secrecy;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
@@ -17,28 +18,17 @@ import java.util.regex.Pattern;
 
 /**
  * Replaces the secrets of a configuration by references to environment variables, and removes them
- * from its comments. A secret is what the server would redact. Variables are named after the path,
- * so hosts with different passwords get the same configuration. Confined to one configuration.
+ * from its comments. Variables are named after the path, so a copy of a secret gets one of its own,
+ * and hosts with different passwords get the same configuration. Confined to one configuration.
  */
 final class SecretExtractor {
-    private static final SecretRedactor REDACTOR =
-            new SecretRedactor(new byte[32], SettingSecrets.bundled()).withoutKey();
+    private static final SecretRedactor REDACTOR = SettingSecrets.detector().from(Secrecy.POSSIBLE);
     private static final String MARKER = "[REDACTED]";
-    private static final Pattern DEFAULT = Pattern.compile("\\$\\{env:\\w++:-([^}$]++)}");
     private static final Pattern SCHEME = Pattern.compile("(?:Bearer|Basic|Splunk|Api-Token) ++");
-    private static final Pattern ONLY_REFERENCES =
-            Pattern.compile("(?:[A-Za-z-]{1,20} )?(?:\\$\\{[^}]++}[:/]?)++");
-
-    /** Redaction hides nearly all headers. These select a tenant and grant nothing. */
-    private static final Pattern TENANT_HEADER =
-            Pattern.compile("(?i)(?:org-?id|tenant(?:-?id)?|dataset)$");
-
-    /** A password such as "postgres" also occurs as a user or a database, where it is no copy. */
-    private static final Pattern DISTINCTIVE = Pattern.compile("(?s)(?=.*\\p{L})(?=.*\\d).{8,}");
 
     private final String written;
     private final List<ExtractedSecret> secrets = new ArrayList<>();
-    private final List<ExtractedSecret> distinctive = new ArrayList<>();
+    private final KnownSecrets known;
     private final List<String> notes = new ArrayList<>();
 
     record Result(
@@ -49,6 +39,7 @@ final class SecretExtractor {
 
     private SecretExtractor(Value configuration) {
         this.written = configuration.toString();
+        this.known = REDACTOR.secretsIn(configuration);
     }
 
     /**
@@ -58,41 +49,13 @@ final class SecretExtractor {
         Value value = configuration.toValue();
         SecretExtractor extractor = new SecretExtractor(value);
         CommentedNode replaced =
-                extractor.replace(configuration, redacted(withDefaults(value)), List.of());
+                extractor.replace(configuration, REDACTOR.redactTree(value), List.of());
+        extractor.noteCopies();
         return new Result(
-                (CommentedNode.Group) extractor.withoutCopies(replaced),
+                (CommentedNode.Group) extractor.withCleanComments(replaced),
                 about.stream().map(extractor::comment).toList(),
                 extractor.secrets,
                 extractor.notes);
-    }
-
-    /** The name in an ID such as {@code filelog/token-service} makes no secret of its settings. */
-    private static Value redacted(Value configuration) {
-        Map<String, Value> sections = new LinkedHashMap<>();
-        configuration
-                .entriesOrEmpty()
-                .forEach((section, content) -> {
-                    Map<String, Value> entries = new LinkedHashMap<>();
-                    content.entriesOrEmpty()
-                            .forEach((id, each) -> entries.put(id, redacted(section, id, each)));
-                    sections.put(section, entries.isEmpty() ? content : new Value.Mapping(entries));
-                });
-        return new Value.Mapping(sections);
-    }
-
-    private static Value redacted(String section, String id, Value settings) {
-        if (section.equals("service") && !id.equals("telemetry")) {
-            return settings;
-        }
-        String type = id.split("/", 2)[0];
-        Value alone = new Value.Mapping(Map.of(section, new Value.Mapping(Map.of(type, settings))));
-        Value shown = REDACTOR.redactTree(alone).at(section).at(type);
-        return shown instanceof Value.Null ? REDACTOR.redactTree(settings) : shown;
-    }
-
-    /** Redaction trusts references, but the default of a variable can be a secret. */
-    private static Value withDefaults(Value value) {
-        return Texts.map(value, text -> Value.of(DEFAULT.matcher(text).replaceAll("$1")));
     }
 
     private CommentedNode replace(CommentedNode node, Value redacted, List<String> path) {
@@ -112,9 +75,7 @@ final class SecretExtractor {
                 yield new CommentedNode.Items(flow, replaced);
             }
             case CommentedNode.Leaf(Value value)
-                    when redacted instanceof Value.Text(String shown)
-                            && !redacted.equals(withDefaults(value))
-                            && !isPublic(value, path) ->
+                    when redacted instanceof Value.Text(String shown) && !redacted.equals(value) ->
                     new CommentedNode.Leaf(Value.of(reference(value, shown, path)));
             case CommentedNode.Leaf _, CommentedNode.Use _ -> node;
         };
@@ -131,29 +92,13 @@ final class SecretExtractor {
                         notes.add(
                                 "a key below %s looks like a secret and was kept; review it before you commit"
                                         .formatted(String.join("::", path)));
-                        shown = REDACTOR.redactTree(withDefaults(each.value()));
+                        shown = REDACTOR.redactTree(each.value());
                     }
                     replaced.put(
                             key,
                             each.with(replace(each.part(), shown, Names.join(path, shownKey))));
                 });
         return new CommentedNode.Group(replaced);
-    }
-
-    private static boolean isPublic(Value value, List<String> path) {
-        String text = value instanceof Value.Text(String each) ? each : "";
-        boolean isCertificate =
-                text.strip().startsWith("-----BEGIN CERTIFICATE") && !text.contains("PRIVATE KEY");
-        return isCertificate
-                || (ONLY_REFERENCES.matcher(text).matches() && !DEFAULT.matcher(text).find())
-                || (path.contains("headers") && TENANT_HEADER.matcher(name(path)).find());
-    }
-
-    /** The key of a value, or the name in a pair of name and value. */
-    private static String name(List<String> path) {
-        return path.size() > 1 && path.getLast().equals("value")
-                ? path.get(path.size() - 2)
-                : path.getLast();
     }
 
     /** Keeps what surrounds the secret, such as the host of a URL. */
@@ -205,10 +150,6 @@ final class SecretExtractor {
         }
         ExtractedSecret secret = new ExtractedSecret(variable, String.join("::", path), value);
         secrets.add(secret);
-        if (SecretNames.isSecret(name(path), secret.text())
-                && DISTINCTIVE.matcher(secret.text()).matches()) {
-            distinctive.add(secret);
-        }
         return secret.reference();
     }
 
@@ -217,45 +158,47 @@ final class SecretExtractor {
                 || Pattern.compile("\\$\\{(?:env:)?" + variable + "\\b").matcher(written).find();
     }
 
-    /** Cleans the comments, and replaces copies of a secret under keys that do not name one. */
-    private CommentedNode withoutCopies(CommentedNode node) {
+    /** Only the user knows whether equal texts are one credential, or a user and its password. */
+    private void noteCopies() {
+        for (int index = 0; index < secrets.size(); index++) {
+            ExtractedSecret one = secrets.get(index);
+            secrets.subList(0, index).stream()
+                    .filter(other -> isCopy(one, other) || isCopy(other, one))
+                    .findFirst()
+                    .ifPresent(other ->
+                            notes.add(
+                                    "%s and %s contain the same secret, and each has its own variable; if they are one credential, rotate both"
+                                            .formatted(other.place(), one.place())));
+        }
+    }
+
+    private boolean isCopy(ExtractedSecret copy, ExtractedSecret original) {
+        return copy.text().contains(original.text())
+                && !known.removeFrom(original.text()).equals(original.text());
+    }
+
+    private CommentedNode withCleanComments(CommentedNode node) {
         return switch (node) {
             case CommentedNode.Group(var entries) -> {
                 Map<String, Noted> cleaned = new LinkedHashMap<>();
-                entries.forEach((key, each) -> cleaned.put(key, withoutCopies(each)));
+                entries.forEach((key, each) -> cleaned.put(key, withCleanComments(each)));
                 yield new CommentedNode.Group(cleaned);
             }
             case CommentedNode.Items(boolean flow, var elements) ->
                     new CommentedNode.Items(
-                            flow, elements.stream().map(this::withoutCopies).toList());
-            case CommentedNode.Leaf(Value.Text(String text)) ->
-                    new CommentedNode.Leaf(Value.of(withoutCopies(text)));
+                            flow, elements.stream().map(this::withCleanComments).toList());
             case CommentedNode.Leaf _, CommentedNode.Use _ -> node;
         };
     }
 
-    private Noted withoutCopies(Noted noted) {
+    private Noted withCleanComments(Noted noted) {
         return new Noted(
                 noted.above().stream().map(this::comment).toList(),
                 comment(noted.beside()),
-                withoutCopies(noted.part()));
-    }
-
-    private String withoutCopies(String text) {
-        String result = text;
-        for (ExtractedSecret each : distinctive) {
-            if (!result.contains("$" + each.text())) {
-                result = result.replace(each.text(), each.reference());
-            }
-        }
-        return result;
+                withCleanComments(noted.part()));
     }
 
     private String comment(String text) {
-        String result = text;
-        for (ExtractedSecret each : distinctive) {
-            result = result.replace(each.text(), MARKER);
-        }
-        return REDACTOR.redactMessage(result);
+        return REDACTOR.redactMessage(known.removeFrom(text));
     }
 }

@@ -3,11 +3,16 @@ package dev.myriarch.myrctl.inventory;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
 import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
+import dev.myriarch.fleet.blueprint.render.BlueprintSecrets;
 import dev.myriarch.fleet.blueprint.render.ParameterCheck;
+import dev.myriarch.fleet.blueprint.render.SecretInputs;
 import dev.myriarch.lib.base.Nearest;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.lib.redaction.SecretNames;
+import dev.myriarch.lib.redaction.FoundSecret;
+import dev.myriarch.lib.redaction.Secrecy;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.AttributeView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +35,9 @@ public final class HostFields {
     private static final Pattern WORD = Pattern.compile("\\S+");
 
     private final Map<String, List<BlueprintParameter>> declarations = new HashMap<>();
+    private final SecretRedactor detector = SettingSecrets.detector().from(Secrecy.POSSIBLE);
+    private final SecretInputs inputs;
+    private final Set<String> keptSecrets = new TreeSet<>();
     private final Set<String> only = new HashSet<>();
     private final Map<String, String> looseNames = new HashMap<>();
     private final Set<String> labels = new TreeSet<>();
@@ -44,6 +52,7 @@ public final class HostFields {
      * @throws HostFileException when no host has one of {@code only}
      */
     public HostFields(HostFile list, List<Blueprint> blueprints, List<String> only) {
+        inputs = BlueprintSecrets.inputs(blueprints.stream().map(BlueprintSecrets::new).toList());
         blueprints.stream()
                 .flatMap(blueprint -> blueprint.parameters().stream())
                 .forEach(parameter ->
@@ -87,9 +96,13 @@ public final class HostFields {
         boolean isGroup = name.startsWith("group.");
         List<BlueprintParameter> declared =
                 isGroup ? List.of() : declarations.getOrDefault(loose, List.of());
+        boolean isSecret = !isGroup && isSecret(name, value, declared);
+        if (isSecret && !only.isEmpty()) {
+            keptSecrets.add(name);
+        }
         if (text.contains("$ANSIBLE_VAULT")
                 || text.contains("__ansible_vault")
-                || (!isGroup && only.isEmpty() && SecretNames.isSecret(name, text))) {
+                || (isSecret && only.isEmpty())) {
             skip(name, "they look like secrets");
         } else if (text.contains("{{") || text.contains("{%")) {
             skip(name, "Jinja templates are not evaluated");
@@ -100,15 +113,27 @@ public final class HostFields {
         } else if (!WORD.matcher(name).matches()) {
             skip(name, "a label name cannot contain spaces");
         } else {
-            String prefix = AttributeView.LABEL_PREFIX;
-            assignments
-                    .labels()
-                    .put(
-                            name.startsWith(prefix) && !name.equals(prefix)
-                                    ? name.substring(prefix.length())
-                                    : name,
-                            text);
+            assignments.labels().put(label(name), text);
         }
+    }
+
+    /** By its name, by its form, or because a blueprint writes it into a secret setting. */
+    private boolean isSecret(String name, Value value, List<BlueprintParameter> declared) {
+        List<FoundSecret> found = new ArrayList<>();
+        SecretRedactor finder = detector.reportingTo(found::add);
+        Value _ = finder.redactNamed(name, value);
+        declared.forEach(parameter -> inputs.redactParameter(parameter.name(), value, finder));
+        if (declared.isEmpty() && value instanceof Value.Text(String text)) {
+            String _ = inputs.redactLabel(label(name), text, finder);
+        }
+        return !found.isEmpty();
+    }
+
+    private static String label(String name) {
+        String prefix = AttributeView.LABEL_PREFIX;
+        return name.startsWith(prefix) && !name.equals(prefix)
+                ? name.substring(prefix.length())
+                : name;
     }
 
     /** Empty for what JSON cannot express, such as {@code .inf}. */
@@ -169,6 +194,13 @@ public final class HostFields {
         }
         skippedByReason.forEach((reason, names) ->
                 lines.add("skipped values of %s: %s".formatted(String.join(", ", names), reason)));
+        keptSecrets.removeIf(
+                name -> skippedByReason.values().stream().anyMatch(names -> names.contains(name)));
+        if (!keptSecrets.isEmpty()) {
+            lines.add(
+                    "values of %s look like secrets, and --only names them; review them before you commit"
+                            .formatted(String.join(", ", keptSecrets)));
+        }
         return lines;
     }
 }

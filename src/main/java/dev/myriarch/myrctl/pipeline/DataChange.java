@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,6 +57,25 @@ record DataChange(
                 unpaired(old, pairedOld),
                 unpaired(now, pairedNow),
                 List.copyOf(fields.values()));
+    }
+
+    /** Without secrets in the records and fields that a report shows. */
+    DataChange redacted(SecretRedactor redactor) {
+        return new DataChange(
+                exporter,
+                before,
+                after,
+                dropped.stream().map(each -> redactor.redactData("", each)).toList(),
+                added.stream().map(each -> redactor.redactData("", each)).toList(),
+                fields.stream()
+                        .map(field ->
+                                new Field(
+                                        field.name(),
+                                        field.change(),
+                                        field.records(),
+                                        redactor.redactData(field.name(), field.before()),
+                                        redactor.redactData(field.name(), field.after())))
+                        .toList());
     }
 
     /** Sizes alone do not count: they vary with how the collector batches. */

@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.report.Markdown;
 import java.util.ArrayList;
@@ -24,7 +25,13 @@ public final class DataDiffReport {
     private static final int MAX_VALUE_LENGTH = 100;
 
     private final List<Entry> entries = new ArrayList<>();
+    private final SecretRedactor redactor;
     private int compared;
+
+    /** Records are compared as they are, and redacted before they are shown. */
+    public DataDiffReport(SecretRedactor redactor) {
+        this.redactor = redactor;
+    }
 
     /**
      * @param notes refused input, or why the test was not compared
@@ -43,10 +50,12 @@ public final class DataDiffReport {
                         .map(exporter ->
                                 DataChange.of(exporter, before.of(exporter), after.of(exporter)))
                         .filter(change -> !change.isEmpty())
+                        .map(change -> change.redacted(redactor))
                         .toList();
         List<String> notes =
                 after.refusals().stream()
                         .filter(each -> !before.refusals().contains(each))
+                        .map(redactor::redactMessage)
                         .toList();
         if (!changes.isEmpty() || !notes.isEmpty()) {
             entries.add(new Entry(test, true, changes, notes));
@@ -54,7 +63,12 @@ public final class DataDiffReport {
     }
 
     public void addNotCompared(String test, String reason) {
-        entries.add(new Entry(test, false, List.of(), List.of("not compared: " + reason)));
+        entries.add(
+                new Entry(
+                        test,
+                        false,
+                        List.of(),
+                        List.of("not compared: " + redactor.redactMessage(reason))));
     }
 
     public boolean differs() {

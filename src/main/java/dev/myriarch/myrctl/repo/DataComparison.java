@@ -20,7 +20,8 @@ record DataComparison(PipelineCaseFiles files, PipelineRuns runs) {
      */
     DataDiffReport run(DiffSides.Snapshots both, Predicate<SampleAgent> wanted) {
         Map<String, SampleAgent> samples = PipelineRuns.samples(both.before(), both.after());
-        DataDiffReport report = new DataDiffReport();
+        DataDiffReport report =
+                new DataDiffReport(new OutputRedaction(both.before(), both.after()).redactor());
         List<String> names = new ArrayList<>();
         List<Supplier<Run>> tasks = new ArrayList<>();
         files.list()

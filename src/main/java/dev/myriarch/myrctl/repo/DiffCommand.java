@@ -3,7 +3,6 @@ package dev.myriarch.myrctl.repo;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.cli.CliContext;
@@ -155,6 +154,7 @@ public final class DiffCommand implements Callable<Integer> {
         // A changed sample counts as it is now; its former attributes say nothing of the change.
         Map<String, SampleAgent> all = PipelineRuns.samples(before, after);
         checkNames(all, before, after);
+        OutputRedaction redaction = new OutputRedaction(before, after);
         Map<RenderingChange.Kind, List<String>> grouped = new LinkedHashMap<>();
         for (SampleAgent sample : all.values()) {
             if (!samples.isEmpty() && !samples.contains(sample.name())) {
@@ -171,7 +171,7 @@ public final class DiffCommand implements Callable<Integer> {
                                 new RenderingChange.Kind(
                                         old.fleet(),
                                         now.fleet(),
-                                        LineDiff.hunks(old.text(), now.text())),
+                                        redaction.hunks(old.text(), now.text())),
                                 _ -> new ArrayList<>())
                         .add(sample.name());
             }

@@ -90,7 +90,7 @@ record Repository(String folder, String revision, SnapshotValidator.Result resul
     Repository with(List<Issue> more) {
         Issues all = new Issues();
         all.addAll(result.issues());
-        all.addAll(more);
+        more.forEach(issue -> all.add(result.soundPart().secrets().redact(issue)));
         return new Repository(
                 folder,
                 revision,

@@ -3,7 +3,6 @@ package dev.myriarch.myrctl.repo;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
@@ -91,6 +90,7 @@ public final class TestCommand implements Callable<Integer> {
             }
             cli.err().println(notRun);
         }
+        cases.replaceAll(new OutputRedaction(snapshot)::redact);
         Report report =
                 new Report(
                         new Report.Source("test", read.folder(), read.revision()),
@@ -108,6 +108,7 @@ public final class TestCommand implements Callable<Integer> {
     private List<Report.Case> compare(Snapshot snapshot, GoldenDirectory golden) {
         Optional<ComponentSet> components = repository.components(cli);
         Set<String> left = golden.names();
+        OutputRedaction redaction = new OutputRedaction(snapshot);
         List<Report.Case> cases = new ArrayList<>();
         for (SampleAgent sample :
                 snapshot.samples().stream()
@@ -117,7 +118,7 @@ public final class TestCommand implements Callable<Integer> {
             boolean known = left.remove(sample.name());
             Report.Outcome outcome =
                     known
-                            ? compare(golden.read(sample.name()), rendered)
+                            ? compare(golden.read(sample.name()), rendered, redaction)
                             : new Report.Outcome.Failed(
                                     "has no golden file", "\"myrctl test --update\" writes it\n");
             cases.add(
@@ -132,11 +133,12 @@ public final class TestCommand implements Callable<Integer> {
         return cases;
     }
 
-    private static Report.Outcome compare(String expected, String rendered) {
+    private static Report.Outcome compare(
+            String expected, String rendered, OutputRedaction redaction) {
         if (expected.equals(rendered)) {
             return new Report.Outcome.Passed("");
         }
-        String hunks = LineDiff.hunks(expected, rendered);
+        String hunks = redaction.hunks(expected, rendered);
         return new Report.Outcome.Failed(
                 "differs from its golden file", hunks.isEmpty() ? "only in line endings\n" : hunks);
     }

@@ -357,6 +357,17 @@ final class FleetScopesServerTest {
     }
 
     @Test
+    void aSearchSuggestsNoBlueprintOfAnotherFleet() throws Exception {
+        String path = "/agents?strict=true&q=blueprint%3Dzebru";
+        String admin = server.credentials().apiToken().reveal();
+
+        assertThat(send("GET", path, admin, FORMATS.getFirst(), "").body()).contains(HIDDEN);
+        assertThat(send("GET", path, limited, FORMATS.getFirst(), "").body())
+                .contains("no blueprint matches")
+                .doesNotContain(HIDDEN);
+    }
+
+    @Test
     void aPlanNeedsReadAccessToAllFleets() throws Exception {
         String takeover =
                 SHARED

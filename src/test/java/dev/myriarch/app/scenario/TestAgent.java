@@ -106,7 +106,7 @@ public final class TestAgent implements WebSocket.Listener, AutoCloseable {
     }
 
     /** Says all of this, as itself. */
-    void say(AgentToServer report) {
+    public void say(AgentToServer report) {
         WebSocket _ =
                 send(fullState().mergeFrom(report.toBuilder().clearInstanceUid().build())).join();
     }

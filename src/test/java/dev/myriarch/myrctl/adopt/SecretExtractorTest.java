@@ -50,7 +50,21 @@ final class SecretExtractorTest {
 
         assertThat(source.about() + written(source))
                 .doesNotContain("hunter189", "the-old-one")
-                .contains("replace_pattern(body, \"${env:POSTGRESQL_PASSWORD}\"", "monitor");
+                .contains("replace_pattern(body, \"${env:TRANSFORM_LOG_STATEMENTS}\"", "monitor");
+    }
+
+    @Test
+    void givesACopyOfAPasswordItsOwnVariableAndANote() {
+        Source source = read("receivers: {postgresql: {username: monitor01, password: monitor01}}");
+
+        assertThat(written(source))
+                .contains(
+                        "username: ${env:POSTGRESQL_USERNAME}",
+                        "password: ${env:POSTGRESQL_PASSWORD}");
+        assertThat(source.notes())
+                .singleElement()
+                .asString()
+                .contains("username and receivers::postgresql::password contain the same secret");
     }
 
     @Test
@@ -62,7 +76,7 @@ final class SecretExtractorTest {
                           filelog/token-service: {include: [/var/log/a.log]}
                         exporters:
                           otlphttp:
-                            headers: {X-Scope-OrgID: shop, Authorization: "Api-Token ${env:T}"}
+                            headers: {Dd-Protocol: otlp, X-Scope-OrgID: shop, Authorization: "Api-Token ${env:T}"}
                             tls: {ca_pem: "-----BEGIN CERTIFICATE-----\\nAAAA\\n-----END CERTIFICATE-----"}
                         service:
                           pipelines: {logs/secret: {receivers: [filelog/token-service]}}

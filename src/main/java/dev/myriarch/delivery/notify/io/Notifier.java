@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /**
  * Sends notifications to the channels that want them, each in its own time. What was sent is marked
@@ -49,6 +50,7 @@ public final class Notifier implements AutoCloseable {
     private final List<NotificationChannel> channels;
     private final ChannelSender sender;
     private final KeyValueStore marks;
+    private final UnaryOperator<String> redaction;
     private final ChannelState.Store states;
     private final InstantSource clock;
     private final Patience patience;
@@ -83,8 +85,10 @@ public final class Notifier implements AutoCloseable {
      * The stores of the notifier.
      *
      * @param marks of what was sent
+     * @param redaction removes the known secrets from a text
      */
-    public record Memory(KeyValueStore marks, ChannelState.Store states) {}
+    public record Memory(
+            KeyValueStore marks, ChannelState.Store states, UnaryOperator<String> redaction) {}
 
     public Notifier(
             List<NotificationChannel> channels,
@@ -97,6 +101,7 @@ public final class Notifier implements AutoCloseable {
         this.channels = List.copyOf(channels);
         this.sender = new ChannelSender(http, publicUrl, patience.limit(), clock);
         this.marks = memory.marks();
+        this.redaction = memory.redaction();
         this.states = memory.states();
         this.clock = clock;
         this.patience = patience;
@@ -136,7 +141,7 @@ public final class Notifier implements AutoCloseable {
         }
         threads.execute(() -> {
             try {
-                if (sendOnce(notification, wanting)) {
+                if (sendOnce(notification.redacted(redaction), wanting)) {
                     over.run();
                 }
             } catch (RuntimeException e) {

@@ -6,7 +6,6 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.proto.AnyValue;
 import dev.myriarch.lib.proto.KeyValue;
-import dev.myriarch.lib.redaction.SecretNames;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -113,9 +112,7 @@ public final class AttributeText {
     }
 
     private static String text(String key, String text, SecretRedactor redactor) {
-        return SecretNames.isSecretAttribute(key, text)
-                ? cut(redactor.redactValue(text))
-                : redacted(text, redactor);
+        return cut(redactor.redactAttribute(key, readPart(text)));
     }
 
     /** {@code text} without secrets, at most {@link #MAX_VALUE} characters. */
@@ -125,9 +122,10 @@ public final class AttributeText {
 
     /** {@code text} without secrets, as far as it is read. */
     static String redactedWhole(String text, SecretRedactor redactor) {
-        if (text.isEmpty()) {
-            return text;
-        }
+        return text.isEmpty() ? text : redactor.redactMessage(readPart(text));
+    }
+
+    private static String readPart(String text) {
         String read = text;
         if (text.length() > MAX_READ) {
             // Half a secret is not recognised, so the last word goes.
@@ -137,7 +135,7 @@ public final class AttributeText {
             }
             read = text.substring(0, end);
         }
-        return redactor.redactMessage(read);
+        return read;
     }
 
     private static int length(String key, Map<String, String> texts) {

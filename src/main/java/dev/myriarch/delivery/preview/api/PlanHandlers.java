@@ -10,6 +10,7 @@ import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch;
 import dev.myriarch.fleet.gitops.validate.SnapshotValidator;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiRequest;
 import dev.myriarch.lib.http.rest.ApiResponse;
@@ -85,16 +86,16 @@ public final class PlanHandlers {
                     ErrorCode.TOO_MANY_REQUESTS, "another plan is running; try again soon");
         }
         try {
-            return ApiResponse.json(inTime(asked).toValue());
+            return ApiResponse.json(inTime(asked));
         } finally {
             turn.release();
         }
     }
 
-    private GitOpsPlanDto inTime(GitOpsPlanRequestDto asked) {
+    private Value inTime(GitOpsPlanRequestDto asked) {
         try {
             return switch (limiter.await(() -> plan(asked), LIMIT)) {
-                case TimeLimiter.Result.Done(GitOpsPlanDto plan) -> plan;
+                case TimeLimiter.Result.Done(Value plan) -> plan;
                 case TimeLimiter.Result.Crashed(MyriarchException known) -> throw known;
                 case TimeLimiter.Result.Crashed(Throwable cause) -> {
                     limiter.report(cause);
@@ -111,7 +112,8 @@ public final class PlanHandlers {
         }
     }
 
-    private GitOpsPlanDto plan(GitOpsPlanRequestDto asked) {
+    /** The server does not know the secrets of a revision that it has not applied. */
+    private Value plan(GitOpsPlanRequestDto asked) {
         Instant end = clock.instant().plus(LIMIT);
         Fetch.Content content = content(asked);
         SnapshotValidator.Result result =
@@ -121,8 +123,13 @@ public final class PlanHandlers {
                         content.issues(),
                         () -> clock.instant().isAfter(end));
         Optional<Preview> preview = result.snapshot().map(previewer);
-        return bodies.plan(
-                content.revision(), active.get().map(Snapshot::revision), result.issues(), preview);
+        GitOpsPlanDto plan =
+                bodies.plan(
+                        content.revision(),
+                        active.get().map(Snapshot::revision),
+                        result.issues(),
+                        preview);
+        return result.soundPart().secrets().known().removeFrom(plan.toValue());
     }
 
     private Fetch.Content content(GitOpsPlanRequestDto asked) {

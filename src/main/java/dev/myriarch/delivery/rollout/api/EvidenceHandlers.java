@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Signs what a rollout did, for people who trust neither the server nor us. Thread-safe. */
@@ -44,11 +45,13 @@ public final class EvidenceHandlers {
      * @param names of people by reference, without those who are gone
      * @param layers by fleet and hash, what a configuration was made of
      * @param artifacts the files of a rollout of versions
+     * @param redaction removes the known secrets from the statement
      */
     public record Facts(
             Function<Set<String>, Map<String, String>> names,
             BiFunction<String, String, List<String>> layers,
-            Function<Rollout, List<EvidenceArtifactDto>> artifacts) {}
+            Function<Rollout, List<EvidenceArtifactDto>> artifacts,
+            UnaryOperator<Value> redaction) {}
 
     public EvidenceHandlers(RolloutStore rollouts, Facts facts, Supplier<SigningKey> key) {
         this.rollouts = rollouts;
@@ -88,7 +91,7 @@ public final class EvidenceHandlers {
                         Envelope.sign(
                                 subjects(rollout, targets, artifacts),
                                 Envelope.ROLLOUT,
-                                predicate,
+                                (Value.Mapping) facts.redaction().apply(predicate),
                                 key.get()))
                 .withHeader(
                         "Content-Disposition",

@@ -35,6 +35,7 @@ import dev.myriarch.platform.cluster.EventBus;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.gen.AgentEventListDto;
 import dev.myriarch.platform.gen.AgentFacetsDto;
 import dev.myriarch.platform.gen.AgentSummaryDto;
@@ -50,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -206,7 +208,9 @@ public final class AgentHandlers {
         SearchTerms search =
                 isStrict
                         ? SearchTerms.strict(
-                                agents.vocabulary(fleets), this::fleetsByBlueprint, warnings::add)
+                                agents.vocabulary(fleets),
+                                () -> fleetsByBlueprint(request),
+                                warnings::add)
                         : lenientSearch(request, warnings::add);
         Optional<AgentQuery> wanted =
                 AgentQueries.list(
@@ -300,12 +304,19 @@ public final class AgentHandlers {
     private SearchTerms lenientSearch(ApiRequest request, Consumer<String> warnings) {
         return SearchTerms.lenient(
                 agents.vocabulary(VisibleAgents.fleets(request)),
-                this::fleetsByBlueprint,
+                () -> fleetsByBlueprint(request),
                 warnings);
     }
 
-    private Map<String, List<String>> fleetsByBlueprint() {
-        return others.snapshot().get().map(Snapshot::fleetsByBlueprint).orElse(Map.of());
+    /** Only the blueprints that the caller may see, because a search suggests their names. */
+    private Map<String, List<String>> fleetsByBlueprint(ApiRequest request) {
+        FleetScope scope = request.required(Principal.class).fleets();
+        Map<String, List<String>> visible =
+                new TreeMap<>(
+                        others.snapshot().get().map(Snapshot::fleetsByBlueprint).orElse(Map.of()));
+        visible.values()
+                .removeIf(fleets -> !scope.seesAll() && fleets.stream().noneMatch(scope::sees));
+        return visible;
     }
 
     private OutdatedCollectors outdated() {

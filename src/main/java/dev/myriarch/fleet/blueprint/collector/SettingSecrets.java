@@ -1,6 +1,14 @@
 package dev.myriarch.fleet.blueprint.collector;
 
+import dev.myriarch.fleet.blueprint.ConfigNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.ListNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.ScalarLeaf;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.ConfigLocation;
+import dev.myriarch.lib.redaction.ConfigLocation.NamedPair;
 import dev.myriarch.lib.redaction.DescribedLocation;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +19,34 @@ import java.util.Optional;
  * collector of any release may report.
  */
 public final class SettingSecrets {
+    private static final SecretRedactor DETECTOR = SecretRedactor.withoutHashes(bundled());
+
     private SettingSecrets() {}
+
+    /** The detector with these descriptions, for where nothing is compared. */
+    public static SecretRedactor detector() {
+        return DETECTOR;
+    }
+
+    /** The location of the entry {@code key} of {@code map}, which stands at {@code location}. */
+    public static ConfigLocation below(ConfigLocation location, MapNode map, String key) {
+        ConfigNode value = map.find(List.of(key)).orElseThrow();
+        return location.below(
+                key,
+                value instanceof MapNode || value instanceof ListNode,
+                NamedPair.of(map.entries().keySet(), name -> text(map, name)));
+    }
+
+    private static Optional<String> text(MapNode map, String key) {
+        return map.find(List.of(key)).orElse(null) instanceof ScalarLeaf(_, Value.Text(String text))
+                ? Optional.of(text)
+                : Optional.empty();
+    }
+
+    /** Such a list is examined as a whole, because an option says what its next element is. */
+    public static boolean hasOnlyScalars(ListNode list) {
+        return list.elements().stream().allMatch(ScalarLeaf.class::isInstance);
+    }
 
     /** The place of a whole configuration. */
     public static DescribedLocation bundled() {

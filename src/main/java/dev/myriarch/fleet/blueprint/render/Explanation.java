@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A rendering, and where the values of its configuration come from.
  *
- * @param parameters value of each parameter; none without a configuration
+ * @param parameters value of each parameter, without secrets; none without a configuration
  * @param provenance present when there is a configuration and it was asked for
  */
 public record Explanation(

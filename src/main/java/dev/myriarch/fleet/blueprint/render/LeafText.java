@@ -2,25 +2,23 @@ package dev.myriarch.fleet.blueprint.render;
 
 import dev.myriarch.lib.base.GoFloat;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.redaction.SecretRedactor;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Values as an explanation shows them: short, and without secrets. */
 final class LeafText {
     private static final int LENGTH = 200;
 
-    private static final SecretRedactor REDACTOR = SecretRedactor.withoutHashes();
-
     private LeafText() {}
 
     /**
-     * @param secret tells by the place of the value whether it is a secret
+     * @param redact removes the secrets from a scalar
      */
-    static String of(Value value, Predicate<String> secret) {
-        return switch (value) {
-            case Value.Text(String text) -> text(text, secret);
-            case Value.Int(var number) -> number(number.toString(), secret);
-            case Value.Decimal(double number) -> number(GoFloat.shortest(number), secret);
+    static String of(Value value, UnaryOperator<Value> redact) {
+        boolean isNested = value instanceof Value.Sequence || value instanceof Value.Mapping;
+        return switch (isNested ? value : redact.apply(value)) {
+            case Value.Text(String text) -> text(text);
+            case Value.Int(var number) -> number.toString();
+            case Value.Decimal(double number) -> GoFloat.shortest(number);
             case Value.Bool(boolean flag) -> Boolean.toString(flag);
             case Value.Null _ -> "null";
             case Value.Sequence(var elements) ->
@@ -30,13 +28,7 @@ final class LeafText {
         };
     }
 
-    private static String number(String text, Predicate<String> secret) {
-        return secret.test(text) ? Provenance.REDACTED : text;
-    }
-
-    private static String text(String text, Predicate<String> secret) {
-        String shown =
-                secret.test(text) ? REDACTOR.redactValue(text) : REDACTOR.redactMessage(text);
+    private static String text(String shown) {
         String clean = shown.replaceAll("\\p{Cntrl}", " ");
         return clean.length() <= LENGTH ? clean : clean.substring(0, LENGTH) + "…";
     }

@@ -8,6 +8,7 @@ import dev.myriarch.fleet.blueprint.ListEdit;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.render.PendingListEdits.LayerEdit;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +145,9 @@ final class ListEditor {
                         path.getFirst().equals("service")
                                         && !path.contains("telemetry")
                                         && removed.value() instanceof Value.Text(String id)
-                                ? LeafText.of(Value.of(id), _ -> false)
+                                ? LeafText.of(
+                                        Value.of(SecretRedactor.withoutHashes().redactMessage(id)),
+                                        same -> same)
                                 : Integer.toString(index);
                 removals.add(
                         new Provenance.Removal(

@@ -12,8 +12,9 @@ import dev.myriarch.fleet.blueprint.ParameterValue;
 import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.ConfigLocation;
-import dev.myriarch.lib.redaction.ConfigLocation.NamedPair;
-import dev.myriarch.lib.redaction.SecretNames;
+import dev.myriarch.lib.redaction.FoundSecret;
+import dev.myriarch.lib.redaction.KnownSecrets;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.lib.template.TemplateReferences;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,12 +34,25 @@ final class ProvenanceWalk {
     private final String wanted;
     private final MergeHistory history;
     private final List<Provenance.Leaf> leaves = new ArrayList<>();
+    private final SecretRedactor detector = SettingSecrets.detector();
+    private final SecretInputs inputs;
+
+    /** Of the configuration and its parameters. */
+    private final KnownSecrets known;
+
     private boolean truncated;
 
     private ProvenanceWalk(Renderer.Steps steps, String wanted) {
         this.steps = steps;
         this.wanted = wanted;
         this.history = MergeHistory.of(steps.chain(), steps.layers(), steps.selfTelemetry());
+        this.inputs = BlueprintSecrets.inputs(steps.chain());
+        Value config = steps.complete().toValue();
+        List<FoundSecret> found = new ArrayList<>();
+        Value _ =
+                inputs.redactParameters(
+                        steps.parameters().values(), detector.reportingTo(found::add));
+        this.known = detector.secretsIn(config).and(KnownSecrets.of(found, Stream.of()));
     }
 
     /**
@@ -149,14 +163,17 @@ final class ProvenanceWalk {
             Optional<ParameterResolver.Candidate> given =
                     Optional.ofNullable(steps.parameters().given().get(parameter.name()));
             Value value = given.map(ParameterResolver.Candidate::value).orElse(Value.ofNull());
-            List<String> names =
-                    Stream.concat(Stream.of(parameter.name()), parameter.fromAttribute().stream())
-                            .toList();
             uses.add(
                     new Provenance.ParameterUse(
                             parameter.name(),
                             parameter.type(),
-                            LeafText.of(value, text -> isSecret(names, text)),
+                            LeafText.of(
+                                    value,
+                                    scalar ->
+                                            redact(
+                                                    scalar,
+                                                    List.of(parameter.name()),
+                                                    parameter.fromAttribute().stream().toList())),
                             given.map(ParameterResolver.Candidate::source),
                             given.filter(each -> each.source() == ParameterValue.Source.ATTRIBUTE)
                                     .flatMap(_ -> parameter.fromAttribute()),
@@ -188,7 +205,7 @@ final class ProvenanceWalk {
                             key,
                             source.getKey(),
                             reads,
-                            setting(evaluated, key, entry.getValue().value(), place)));
+                            SettingSecrets.below(place.setting(), evaluated, key)));
         }
     }
 
@@ -227,7 +244,8 @@ final class ProvenanceWalk {
                                             inside(
                                                     place,
                                                     key,
-                                                    setting(map, key, entry.value(), place))));
+                                                    SettingSecrets.below(
+                                                            place.setting(), map, key))));
             case ListNode list when !list.elements().isEmpty() -> {
                 for (int index = 0; index < list.elements().size(); index++) {
                     result(list.elements().get(index), origin, place.element(index));
@@ -259,19 +277,27 @@ final class ProvenanceWalk {
                         place.path(),
                         LeafText.of(
                                 value,
-                                text ->
-                                        place.setting().isSecret(text)
-                                                || isSecret(reads.parameters(), text)
-                                                || isSecret(reads.attributes(), text)),
+                                scalar ->
+                                        redact(
+                                                detector.redactAt(scalar, place.setting()),
+                                                reads.parameters(),
+                                                reads.attributes())),
                         layer,
                         origin,
                         reads,
                         history.replaced(place.written(), layer, origin)));
     }
 
-    /** Whether the name of anything that {@code value} was made of says that it is a secret. */
-    private static boolean isSecret(List<String> names, String value) {
-        return names.stream().anyMatch(name -> SecretNames.isSecret(name, value));
+    /** A value that was made of a secret parameter or attribute is a secret too. */
+    private Value redact(Value scalar, List<String> parameters, List<String> attributes) {
+        Value redacted = scalar;
+        for (String name : parameters) {
+            redacted = inputs.redactParameter(name, redacted, detector);
+        }
+        for (String name : attributes) {
+            redacted = detector.redactNamed(name, redacted);
+        }
+        return known.removeFrom(redacted);
     }
 
     private static boolean isAtOrBelow(String path, String above) {
@@ -280,23 +306,6 @@ final class ProvenanceWalk {
                         && (path.length() == above.length()
                                 || path.startsWith("::", above.length())
                                 || path.charAt(above.length()) == '['));
-    }
-
-    /** The place of {@code value}, which stands in {@code map} below {@code key}. */
-    private static ConfigLocation setting(MapNode map, String key, ConfigNode value, Place place) {
-        return place.setting()
-                .below(
-                        key,
-                        value instanceof MapNode || value instanceof ListNode,
-                        NamedPair.of(map.entries().keySet(), name -> text(map, name)));
-    }
-
-    private static Optional<String> text(MapNode map, String key) {
-        return Optional.ofNullable(map.entries().get(key))
-                .flatMap(entry ->
-                        entry.value() instanceof ScalarLeaf(_, Value.Text(String text))
-                                ? Optional.of(text)
-                                : Optional.empty());
     }
 
     private Provenance.Reads reads(TemplateReferences references) {

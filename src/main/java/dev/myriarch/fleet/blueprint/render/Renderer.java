@@ -11,6 +11,7 @@ import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.collector.CollectorConfig;
 import dev.myriarch.fleet.blueprint.collector.ComponentFields;
 import dev.myriarch.fleet.blueprint.collector.FieldCheck;
+import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.template.TemplateData;
 import dev.myriarch.lib.template.TemplateException;
@@ -106,7 +107,11 @@ public final class Renderer {
         }
 
         Value.Mapping parameters() {
-            return steps.map(each -> each.parameters().values()).orElse(Value.emptyMapping());
+            return steps.map(each ->
+                            BlueprintSecrets.inputs(each.chain())
+                                    .redactParameters(
+                                            each.parameters().values(), SettingSecrets.detector()))
+                    .orElse(Value.emptyMapping());
         }
     }
 

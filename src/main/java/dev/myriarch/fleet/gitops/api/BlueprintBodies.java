@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /** Turns blueprints and the inventory into bodies of the API. */
 final class BlueprintBodies {
@@ -48,17 +49,24 @@ final class BlueprintBodies {
     }
 
     /** The spec of a blueprint, without secrets. */
-    static String yaml(BlueprintObject object) {
+    static String yaml(Snapshot snapshot, BlueprintObject object) {
         Value spec = object.meta().content().entries().getOrDefault("spec", Value.emptyMapping());
-        return new String(CanonicalYaml.write(redacted(spec)), StandardCharsets.UTF_8);
+        Value shown =
+                redacted(
+                        spec,
+                        (name, value) -> parameterValue(snapshot, object.name(), name, value));
+        return new String(
+                CanonicalYaml.write(snapshot.secrets().known().removeFrom(shown)),
+                StandardCharsets.UTF_8);
     }
 
     /**
-     * Each configuration is redacted as a document, and each default under its parameter's name.
+     * Each configuration is redacted as a document, and each default as a value of its parameter.
      */
-    private static Value redacted(Value part) {
+    private static Value redacted(Value part, BiFunction<String, Value, Value> parameter) {
         if (part instanceof Value.Sequence(var elements)) {
-            return new Value.Sequence(elements.stream().map(BlueprintBodies::redacted).toList());
+            return new Value.Sequence(
+                    elements.stream().map(each -> redacted(each, parameter)).toList());
         }
         if (!(part instanceof Value.Mapping(var entries))) {
             return part;
@@ -70,12 +78,12 @@ final class BlueprintBodies {
                         key,
                         switch (key) {
                             case "config" -> REDACTOR.redactTree(value);
-                            case "fragments", "parameters", "lists" -> redacted(value);
+                            case "fragments", "parameters", "lists" -> redacted(value, parameter);
                             case "add", "remove", "before", "after" ->
                                     entries.get("path") instanceof Value.Text(String path)
                                             ? redactedAt(List.of(path.split("::", -1)), value)
                                             : value;
-                            case "default", "enum" -> redactedAs(name, value);
+                            case "default", "enum" -> parameter.apply(name, value);
                             default -> value;
                         }));
         return new Value.Mapping(shown);
@@ -95,7 +103,9 @@ final class BlueprintBodies {
         return single ? shown.elementsOrEmpty().stream().findFirst().orElse(shown) : shown;
     }
 
-    private static Value redactedAs(String key, Value value) {
+    private static Value parameterValue(
+            Snapshot snapshot, String blueprint, String key, Value written) {
+        Value value = snapshot.secrets().redactParameter(blueprint, key, written);
         return REDACTOR.redactTree(new Value.Mapping(Map.of(key, value)))
                         instanceof Value.Mapping(var entries)
                 ? entries.getOrDefault(key, value)
@@ -160,8 +170,10 @@ final class BlueprintBodies {
                 parameter.type().text(),
                 parameter.description(),
                 parameter.required(),
-                parameter.defaultValue().map(value -> text(parameter, value)),
-                constraints.allowed().stream().map(value -> text(parameter, value)).toList(),
+                parameter.defaultValue().map(value -> text(snapshot, chain, parameter, value)),
+                constraints.allowed().stream()
+                        .map(value -> text(snapshot, chain, parameter, value))
+                        .toList(),
                 constraints.pattern().map(TextPattern::text),
                 constraints.min().map(BigDecimal::toPlainString),
                 constraints.max().map(BigDecimal::toPlainString),
@@ -174,8 +186,9 @@ final class BlueprintBodies {
                 source(snapshot, parameter.origin()));
     }
 
-    private static String text(BlueprintParameter parameter, Value value) {
-        Value shown = redactedAs(parameter.name(), value);
+    private static String text(
+            Snapshot snapshot, Chain chain, BlueprintParameter parameter, Value value) {
+        Value shown = parameterValue(snapshot, chain.leaf().name(), parameter.name(), value);
         return shown instanceof Value.Text(String text) ? text : Json.write(shown);
     }
 
@@ -185,7 +198,7 @@ final class BlueprintBodies {
                 inventory.name(),
                 Optional.of(entry.name()).filter(name -> !name.isEmpty()),
                 entry.selector().words(),
-                new TreeMap<>(entry.labels()),
+                snapshot.secrets().redactLabels(entry.labels()),
                 entry.parameters().keySet().stream().sorted().toList(),
                 source(snapshot, inventory.meta().origin()));
     }

@@ -102,7 +102,7 @@ public final class BlueprintHandlers {
         Optional<Chain> chain = snapshot.blueprints().chain(blueprint.name());
         return new BlueprintDetailDto(
                 BlueprintBodies.blueprint(visible, blueprint),
-                BlueprintBodies.yaml(blueprint),
+                BlueprintBodies.yaml(snapshot, blueprint),
                 chain.map(each -> BlueprintBodies.layers(snapshot, each)).orElse(List.of()),
                 chain.map(each -> BlueprintBodies.parameters(snapshot, each)).orElse(List.of()),
                 visible.fleetsBelow(blueprint.name()),

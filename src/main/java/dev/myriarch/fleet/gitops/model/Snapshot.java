@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Everything that a revision says, with templates parsed and chains worked out, so that rendering
@@ -47,6 +48,7 @@ public final class Snapshot {
     private final BlueprintLibrary blueprints;
     private final Renderer renderer;
     private final String publicUrl;
+    private final Supplier<RepositorySecrets> secrets;
 
     /**
      * @param objects in file order
@@ -73,6 +75,7 @@ public final class Snapshot {
                                 .toList());
         this.renderer = new Renderer(blueprints);
         this.publicUrl = SelfTelemetry.PLACEHOLDER_URL;
+        this.secrets = new Lazy<>(() -> new RepositorySecrets(this.objects, blueprints));
     }
 
     private Snapshot(Snapshot other, String publicUrl) {
@@ -90,6 +93,7 @@ public final class Snapshot {
         this.blueprints = other.blueprints;
         this.renderer = other.renderer;
         this.publicUrl = publicUrl;
+        this.secrets = other.secrets;
     }
 
     /** The same revision as the server at {@code url} renders it. Shares all parsed objects. */
@@ -210,6 +214,11 @@ public final class Snapshot {
                                     .add(fleet.name()));
         }
         return users;
+    }
+
+    /** Found at the first call. */
+    public RepositorySecrets secrets() {
+        return secrets.get();
     }
 
     public BlueprintLibrary blueprints() {

@@ -1,6 +1,8 @@
 package dev.myriarch.fleet.gitops.validate;
 
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.fleet.blueprint.collector.PlaintextSecretCheck;
+import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.InventoryCoverage;
 import dev.myriarch.fleet.gitops.model.InventoryCoverageCheck;
 import dev.myriarch.fleet.gitops.model.Issue;
@@ -13,9 +15,11 @@ import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.platform.domain.AttributeView;
 import dev.myriarch.platform.domain.IssueCode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks a whole revision: every object by itself, the references between them, and what the fleets
@@ -88,11 +92,12 @@ public final class SnapshotValidator {
                 .filter(issue -> !doubts.mayFollow(issue, allFleets))
                 .forEach(issues::add);
         checkInventory(sound, doubts, budget, issues);
+        checkSecrets(snapshot, issues);
         return new Result(
                 issues.hasErrors() ? Optional.empty() : Optional.of(snapshot),
                 sound,
                 parsed.objects(),
-                issues.sorted());
+                issues.sorted().stream().map(snapshot.secrets()::redact).toList());
     }
 
     private static void checkInventory(
@@ -107,6 +112,21 @@ public final class SnapshotValidator {
                         coverage.add(
                                 AttributeView.of(sample.attributes(), Map.of(), sample.labels())));
         issues.addAll(coverage.result().nearMisses().warnings(InventoryCoverage.MAX_EXAMPLES));
+    }
+
+    /** Samples show the secrets of blueprints and fleets, but match few inventory entries. */
+    private static void checkSecrets(Snapshot snapshot, Issues issues) {
+        for (Inventory inventory : snapshot.inventories()) {
+            Set<String> reported = new HashSet<>();
+            for (int index = 0; index < inventory.entries().size(); index++) {
+                for (String holder :
+                        snapshot.secrets().plaintextIn(inventory.entries().get(index))) {
+                    if (reported.add(holder)) {
+                        issues.add(PlaintextSecretCheck.finding(holder, inventory.origin(index)));
+                    }
+                }
+            }
+        }
     }
 
     /** Whether there is so much that reading the beginning of it would only cost time. */

@@ -146,7 +146,7 @@ class NotifierPgTest {
                                         Optional.empty()))
                         .http(),
                 URI.create("https://fleet.example.com"),
-                new Notifier.Memory(values, states),
+                new Notifier.Memory(values, states, text -> text),
                 clock,
                 new Notifier.Patience(timeout, Duration.ofMillis(1), Duration.ZERO),
                 (_, _) -> {});

@@ -97,7 +97,7 @@ class NotificationsPgTest {
                                         Optional.empty()))
                         .http(),
                 URI.create("https://fleet.example.com"),
-                new Notifier.Memory(values, new ChannelStatePg(values)),
+                new Notifier.Memory(values, new ChannelStatePg(values), text -> text),
                 lab.clock(),
                 new Notifier.Patience(Duration.ofSeconds(10), Duration.ofMillis(1), Duration.ZERO),
                 (_, _) -> {});

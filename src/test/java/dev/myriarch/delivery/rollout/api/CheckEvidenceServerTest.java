@@ -60,7 +60,8 @@ final class CheckEvidenceServerTest {
                                                 new EvidenceHandlers.Facts(
                                                         _ -> Map.of(),
                                                         (_, _) -> List.of(),
-                                                        _ -> List.of()),
+                                                        _ -> List.of(),
+                                                        statement -> statement),
                                                 () -> KEY)
                                         .handlers(),
                                 List.of(viewer()))) {

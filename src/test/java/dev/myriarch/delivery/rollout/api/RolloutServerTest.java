@@ -105,7 +105,8 @@ final class RolloutServerTest {
                                 new EvidenceHandlers.Facts(
                                         _ -> Map.of("user:7", "Ada"),
                                         (name, _) -> List.of("base of " + name),
-                                        _ -> List.of()),
+                                        _ -> List.of(),
+                                        statement -> statement),
                                 () -> KEY)
                         .handlers());
         server = ApiServer.start(all, List.<ApiFilter>of(this::asViewer, new QueryCheck()));

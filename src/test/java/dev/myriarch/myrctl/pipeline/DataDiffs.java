@@ -1,0 +1,31 @@
+package dev.myriarch.myrctl.pipeline;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import java.util.List;
+import java.util.Map;
+
+/** The report of {@code myrctl diff --data}, with records in place of a collector's output. */
+public final class DataDiffs {
+    private DataDiffs() {}
+
+    /**
+     * @param before records as JSON
+     */
+    public static String inAllFormats(
+            SecretRedactor redactor, List<String> before, List<String> after) {
+        DataDiffReport report = new DataDiffReport(redactor);
+        report.add("test", output(before), output(after));
+        return report.text(false) + report.markdown() + Json.write(report.toValue());
+    }
+
+    private static PipelineOutput output(List<String> records) {
+        List<Value> values = records.stream().map(Json::read).toList();
+        return new PipelineOutput(
+                Map.of("out", new PipelineOutput.Exported(values, 1, CapturedData.NOTHING)),
+                List.of(),
+                List.of(),
+                new PipelineOutput.Inputs(CapturedData.NOTHING, List.of(), List.of()));
+    }
+}
