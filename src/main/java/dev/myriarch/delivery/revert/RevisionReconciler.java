@@ -14,10 +14,12 @@ import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,7 +89,7 @@ public final class RevisionReconciler {
     private Map<Pin, String> passPinsOn(
             Snapshot active, Map<String, Pin> pins, Map<String, FleetRevisions> fleets) {
         Map<Pin, String> moved = new HashMap<>();
-        List<Pin> inherited = new ArrayList<>();
+        Map<Pin, List<FleetRevisions.Entry>> inherited = new LinkedHashMap<>();
         // A pin that holds comes last, so that it replaces a suspended one.
         for (Pin pin :
                 pins.values().stream()
@@ -104,7 +106,7 @@ public final class RevisionReconciler {
             List<String> successors = context.renderer().successors(pin, active);
             for (String name : successors) {
                 Pin next = pin.requestedAgain(name, newId());
-                inherited.add(next);
+                inherited.put(next, own.withheldBy(pin));
                 // Of merged fleets, a pin that would end must not replace one that stays.
                 boolean isTaken =
                         Objects.requireNonNull(fleets.get(name))
@@ -122,17 +124,34 @@ public final class RevisionReconciler {
                 moved.put(pin, "moves the pin to fleet " + String.join(", ", successors));
             }
         }
-        inherited.forEach(pin ->
-                fleets.computeIfPresent(pin.fleet(), (_, fleet) -> merged(active, fleet, pin)));
+        inherited.forEach((pin, withheld) ->
+                fleets.computeIfPresent(
+                        pin.fleet(), (_, fleet) -> merged(active, fleet, pin, withheld)));
         return moved;
     }
 
-    /** A fleet has one pin, which also withholds the changes of the pins that it replaces. */
-    private FleetRevisions merged(Snapshot active, FleetRevisions fleet, Pin inherited) {
-        return fleet.pin().filter(kept -> !kept.equals(inherited)).isPresent()
-                        && stays(active, inherited)
-                ? fleet.withholding(inherited.reverted(), context.clock().instant())
-                : fleet;
+    /**
+     * A fleet has one pin, which also withholds the changes of the pins that it replaces.
+     *
+     * @param withheld by the inherited pin besides its own change
+     */
+    private FleetRevisions merged(
+            Snapshot active,
+            FleetRevisions fleet,
+            Pin inherited,
+            List<FleetRevisions.Entry> withheld) {
+        if (fleet.pin().filter(kept -> !kept.equals(inherited)).isEmpty()) {
+            return fleet;
+        }
+        Instant now = context.clock().instant();
+        FleetRevisions next = fleet;
+        for (FleetRevisions.Entry each : withheld) {
+            next = next.withholding(each.revision(), each.declaredAs(), now);
+        }
+        Pin.Reverted change = inherited.reverted();
+        return stays(active, inherited)
+                ? next.withholding(change.revision(), change.declaredAs(), now)
+                : next;
     }
 
     private boolean stays(Snapshot active, Pin pin) {

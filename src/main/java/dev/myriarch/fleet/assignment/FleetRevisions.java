@@ -135,6 +135,11 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         return entries.stream().filter(isFix).toList();
     }
 
+    /** The reverted fixes and the changes of merged fleets that this pin withholds too. */
+    public List<Entry> withheldBy(Pin standing) {
+        return fixesOf(standing).stream().filter(each -> each.rollout().isEmpty()).toList();
+    }
+
     /** The fleet's name in a revision that it has run. */
     public String nameIn(String revision) {
         return last(each -> each.wasGood() && each.revision().equals(revision))
@@ -254,17 +259,11 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
      * After a merge of pinned fleets: the pin withholds another fleet's change as it does a
      * reverted fix. The entry goes before the revert, which thus replaces it.
      */
-    public FleetRevisions withholding(Pin.Reverted change, Instant at) {
+    public FleetRevisions withholding(String revision, String declaredAs, Instant at) {
         List<Entry> next = new ArrayList<>(entries);
         next.add(
                 Math.max(0, lastIndex(Entry::byRevert)),
-                new Entry(
-                        change.revision(),
-                        change.declaredAs(),
-                        State.STOPPED,
-                        Optional.empty(),
-                        false,
-                        at));
+                new Entry(revision, declaredAs, State.STOPPED, Optional.empty(), false, at));
         return new FleetRevisions(fleet, next, pin);
     }
 

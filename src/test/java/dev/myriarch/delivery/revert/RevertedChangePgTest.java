@@ -433,6 +433,53 @@ class RevertedChangePgTest {
     }
 
     @Test
+    void secondMergeKeepsWhatThePinOfTheFirstWithholds() {
+        String both = "endpoint: %s, mutex_profile_fraction: %d";
+        lab.start(RevertLab.WAVES);
+        for (int fraction : List.of(1, 2)) {
+            String each = fraction == 1 ? "good" : "bad";
+            TestRepository repository = lab.repository(each, both.formatted("good", 1));
+            repository = withFleet(repository, "g", "host-2", both.formatted(each, 1));
+            repository = withFleet(repository, "h", "host-1", both.formatted("good", fraction));
+            lab.commit("r-" + each, repository);
+            lab.finish();
+        }
+        for (String name : List.of("f", "g", "h")) {
+            lab.rename(name);
+            lab.revert("", true);
+            lab.apply();
+        }
+        lab.rename("f-and-g");
+        TestRepository first = lab.repository("bad", both.formatted("bad", 1));
+        lab.commit("first-merge", withFleet(first, "h", "host-1", both.formatted("good", 2)));
+        lab.finish();
+        lab.rename("merged");
+        lab.commit("second-merge", "bad", both.formatted("bad", 2));
+        lab.finish();
+
+        lab.commit("two-fixes", "bad", both.formatted("good", 1));
+        assertThat(lab.pin()).isPresent();
+
+        lab.commit("three-fixes", "fixed", both.formatted("good", 1));
+        assertThat(lab.pin()).isEmpty();
+    }
+
+    private static TestRepository withFleet(
+            TestRepository repository, String name, String host, String settings) {
+        return repository
+                .blueprint(
+                        name,
+                        TestRepository.MINIMAL_CONFIG
+                                + "extensions: {pprof: {save_to_file: \"<good>[[ index .agent.attributes `host.name` ]]\", %s}}\n"
+                                        .formatted(settings))
+                .object(
+                        "Fleet",
+                        name,
+                        "blueprint: %s\npriority: 1\nselector: {matchAttributes: {host.name: %s}}"
+                                .formatted(name, host));
+    }
+
+    @Test
     void agentThatARenameMovesIntoThePinnedFleetDoesNotGetTheChange() {
         lab.start(RevertLab.WAVES);
         for (String mark : List.of("good", "bad")) {
