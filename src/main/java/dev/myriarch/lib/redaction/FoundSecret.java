@@ -6,7 +6,6 @@ import java.net.URLDecoder;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -17,9 +16,13 @@ import java.util.regex.Pattern;
  * @param text as it is written, with an authorization scheme, a user name or references
  */
 public record FoundSecret(String text, Secrecy secrecy) {
-    /** What processors write in place of a secret, and placeholders. */
-    private static final List<String> MASKS =
-            List.of("redacted", "masked", "hidden", "removed", "xxxx", "***");
+    /** What processors write in place of a secret. */
+    private static final Pattern MASK =
+            Pattern.compile("(?is)\\W*+(?:redacted|masked|hidden|removed|x{4,}+)\\W*+|.*\\*{3}.*");
+
+    /** A regular expression, a field or a column such as {@code b.token}, or a placeholder. */
+    private static final Pattern NO_LITERAL =
+            Pattern.compile("(?s).*[\\\\\\[(].*|[a-z]\\w*+\\.[a-z_.]++|<.*|[A-Z]++_[A-Z_]++");
 
     /** SNMP communities that every device has, and words for no credential. */
     private static final Set<String> NO_CREDENTIALS =
@@ -34,12 +37,12 @@ public record FoundSecret(String text, Secrecy secrecy) {
 
     /** For what follows a name or an option in free text, which may also be prose or a pattern. */
     static Secrecy ofFreeText(String text) {
-        String lower = text.toLowerCase(Locale.ROOT);
-        if (MASKS.stream().anyMatch(lower::contains)) {
+        if (MASK.matcher(text).matches()) {
             return Secrecy.PRIVATE;
         }
-        boolean isPattern = text.chars().anyMatch(each -> "\\[(".indexOf(each) >= 0);
-        return !isPattern && KnownSecrets.isDistinctive(text) ? Secrecy.CERTAIN : Secrecy.POSSIBLE;
+        return KnownSecrets.isDistinctive(text) && !NO_LITERAL.matcher(text).matches()
+                ? Secrecy.CERTAIN
+                : Secrecy.POSSIBLE;
     }
 
     private static Secrecy limit(String text) {

@@ -42,6 +42,11 @@ final class SecretPatterns {
                             "(?s)(-----BEGIN [A-Z0-9 ]+-----.*?(?:-----END [A-Z0-9 ]+-----|\\z))"),
                     Form.of("hooks.slack.com", "hooks\\.slack\\.com/services/([A-Za-z0-9/_-]+)"));
 
+    private static final String VARIABLE = "${env:";
+
+    /** A user name or a reference to one, and the colon after it. */
+    private static final String USER = "(?:\\$\\{env:\\w+\\}|\\b[A-Za-z0-9_.%+-]+):";
+
     /** Before the pairs, because the names of pairs are user names here. */
     private static final List<Form> ADDRESSES =
             List.of(
@@ -50,15 +55,16 @@ final class SecretPatterns {
                             "[A-Za-z][A-Za-z0-9+.-]*://([^\\s/?#\"'<>]+)@",
                             SecretPatterns::ofUserInfo),
                     // As Go drivers write it: root:secret@tcp(host:3306)/database.
-                    Form.of("@", "\\b[A-Za-z0-9_.%+-]+:([^\\s/]\\S*?)@[a-z0-9]+\\("),
+                    Form.of("@", USER + "([^\\s/]\\S*?)@[a-z0-9]+\\("),
                     Form.of(
                             "@",
-                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@(?:/|[A-Za-z0-9.-]+:\\d{2,5}\\b)",
+                            USER + "([^\\s\"'/@]+)@(?:/|[A-Za-z0-9.-]+:\\d{2,5}\\b)",
                             FoundSecret::ofFreeText),
                     // A collector logs endpoints without their scheme.
                     Form.of(
                             "@",
-                            "\\b[A-Za-z0-9_.%+-]+:([^\\s\"'/@]+)@[A-Za-z][A-Za-z0-9-]*\\.[A-Za-z][A-Za-z0-9.-]*[:/\\\\]",
+                            USER
+                                    + "([^\\s\"'/@]+)@[A-Za-z][A-Za-z0-9-]*\\.[A-Za-z][A-Za-z0-9.-]*[:/\\\\]",
                             FoundSecret::ofFreeText));
 
     private static final List<Form> TOKENS =
@@ -137,7 +143,10 @@ final class SecretPatterns {
         int copied = 0;
         do {
             String secret = matcher.group(1);
-            boolean shows = SecretNames.isHarmlessValue(secret) || !form.secret().test(secret);
+            // In ${env:LOGIN}@host, the colon does not separate a user from a password.
+            int reference = matcher.start(1) - VARIABLE.length();
+            String whole = text.startsWith(VARIABLE, reference) ? VARIABLE + secret : secret;
+            boolean shows = SecretNames.isHarmlessValue(whole) || !form.secret().test(secret);
             out.append(text, copied, matcher.start(1));
             out.append(shows ? secret : redactor.hide(secret, form.secrecy().apply(secret)));
             copied = matcher.end(1);

@@ -28,6 +28,11 @@ class SecrecyTest {
                     CERTAIN  | receivers: {a: {note: "${env:API_TOKEN:-Blue-Kettle-71}"}}
                     CERTAIN  | receivers: {a: {datasource: "host=db password=Blue-Kettle-71"}}
                     CERTAIN  | receivers: {a: {datasource: "db://${env:USER}:abc@host"}}
+                    CERTAIN  | receivers: {a: {datasource: "host=db password=HiddenValley71"}}
+                    CERTAIN  | receivers: {a: {datasource: "${env:USER}:Blue-Kettle-71@tcp(db:3306)/shop"}}
+                    POSSIBLE | receivers: {a: {sql: "select 1 from a join b on a.tenant_key = b.tenant_key"}}
+                    POSSIBLE | processors: {transform: {statements: ['set(body, "api_key=<stripped>")']}}
+                    POSSIBLE | processors: {transform: {statements: ['set(body, "Bearer TOKEN_VALUE")']}}
                     POSSIBLE | exporters: {otlp: {headers: {x-anything: abc}}}
                     POSSIBLE | exporters: {otlp: {headers: {x-api-key: "${env:KEY:-unset}"}}}
                     POSSIBLE | receivers: {snmp: {community: public}}
@@ -40,6 +45,9 @@ class SecrecyTest {
                     PRIVATE  | receivers: {a: {url: "ssh://git@host"}}
                     PRIVATE  | processors: {transform: {statements: ['set(body, "password=REDACTED")']}}
                     NONE     | receivers: {a: {token: "Bearer ${env:A:-${file:/run/token}}"}}
+                    NONE     | exporters: {otlp: {endpoint: "https://${env:OTLP_ENDPOINT}@otlp.test/v1"}}
+                    NONE     | receivers: {a: {datasource: "${env:DB_LOGIN}@tcp(db:3306)/shop"}}
+                    NONE     | receivers: {a: {datasource: "${env:DB_USER}:${env:DB_PASSWORD}@tcp(db:3306)/shop"}}
                     NONE     | receivers: {a: {bypass: abc, compass: north, first_pass: abc}}
                     NONE     | receivers: {a: {endpoint: "${env:HOST:-gateway-1.example.com}"}}
                     """)
