@@ -22,6 +22,9 @@ import java.util.Set;
 public final class EquivalenceProof {
     private static final int MAX_DIFFERENCES = 5;
 
+    /** An attribute gets the type of such a value; other settings have a type of their own. */
+    private static final List<String> UNTYPED_SETTINGS = List.of("::value", "::default_value");
+
     private EquivalenceProof() {}
 
     /** Where the result differs from the original; empty when it is the same. */
@@ -92,7 +95,13 @@ public final class EquivalenceProof {
             for (int at = 0; at < before.size(); at++) {
                 collect(path + "[" + at + "]", before.get(at), after.get(at), found);
             }
-        } else if (!original.equals(rendered) && !isSameNumber(original, rendered)) {
+        } else if (isSameNumber(original, rendered)) {
+            if (UNTYPED_SETTINGS.stream().anyMatch(path::endsWith)) {
+                found.add(
+                        path
+                                + " would be an integer (write a decimal as \"${yaml:1.0}\" in the original)");
+            }
+        } else if (!original.equals(rendered)) {
             found.add(path + " has another value");
         }
     }

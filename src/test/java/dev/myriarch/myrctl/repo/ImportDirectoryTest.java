@@ -108,6 +108,32 @@ final class ImportDirectoryTest {
     }
 
     @Test
+    void wholeDecimalIsADifferenceWhereItSetsTheTypeOfAnAttribute() {
+        String config =
+                """
+                receivers: {nop: {}}
+                processors:
+                  probabilistic_sampler: {sampling_percentage: 10.0}
+                  attributes: {actions: [{key: weight, action: insert, value: 2.0}]}
+                exporters: {nop: {}}
+                service:
+                  pipelines:
+                    logs: {receivers: [nop], processors: [probabilistic_sampler, attributes], exporters: [nop]}
+                """;
+        write("plain.yaml", config);
+        write("typed.yaml", config.replace("2.0", "\"${yaml:2.0}\""));
+
+        CommandRun plain = run("import", "plain.yaml", "--dir", "first");
+        CommandRun typed = run("import", "typed.yaml", "--dir", "second");
+
+        assertThat(plain.exitCode()).as(plain.transcript()).isOne();
+        assertThat(plain.transcript())
+                .contains("processors::attributes::actions[0]::value would be an integer")
+                .doesNotContain("sampling_percentage");
+        assertThat(typed.exitCode()).as(typed.transcript()).isZero();
+    }
+
+    @Test
     void hostsAreNamedAsInTheirPathsAndOtherFilesAreReportedAsSkipped() throws IOException {
         write("hosts/WIN-042/etc/otelcol/config.yaml", configuration("web", 1));
         write("hosts/0042/etc/otelcol/config.yaml", configuration("web", 2));
