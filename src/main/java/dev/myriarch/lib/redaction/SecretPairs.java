@@ -13,7 +13,7 @@ final class SecretPairs {
     private static final Set<String> GENERATED =
             Set.of("token", "credential", "credentials", "authorization");
 
-    private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]{1,15}");
+    private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]{1,15}|[A-Z]{2,4}");
 
     private final String text;
     private final PairSyntax syntax;

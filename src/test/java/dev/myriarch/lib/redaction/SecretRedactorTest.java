@@ -73,6 +73,14 @@ class SecretRedactorTest {
                     "collector:4317");
 
     @Test
+    void abbreviationAfterTokenContinuesASentence() {
+        String prose = "decode next token: XML syntax error; read the token: EOF";
+
+        assertThat(REDACTOR.redactMessage(prose)).isEqualTo(prose);
+        assertThat(REDACTOR.redactMessage("invalid token: QZKXWPLM")).doesNotContain("QZKX");
+    }
+
+    @Test
     void theNameOfAPairIsNoSecretAndSaysWhetherItsValueIsOne() {
         String redacted =
                 REDACTOR.redactConfig(
