@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.adopt;
 
 import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.KnownSecrets;
 import dev.myriarch.lib.redaction.Secrecy;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
 final class SecretExtractor {
     private static final SecretRedactor REDACTOR = SettingSecrets.detector().from(Secrecy.POSSIBLE);
     private static final String MARKER = "[REDACTED]";
+    private static final int MAX_SETTING_SHOWN = 200;
     private static final Pattern SCHEME = Pattern.compile("(?:Bearer|Basic|Splunk|Api-Token) ++");
 
     private final String written;
@@ -129,7 +131,13 @@ final class SecretExtractor {
             return add(value, path);
         }
         String secret = text.substring(before.length(), text.length() - after.length());
-        return before + add(Value.of(secret), path) + after;
+        String setting = before + add(Value.of(secret), path) + after;
+        notes.add(
+                "%s is now \"%s\"; set the variable to only the part that it replaces"
+                        .formatted(
+                                String.join("::", path),
+                                Ellipsis.inMiddle(setting, MAX_SETTING_SHOWN)));
+        return setting;
     }
 
     /** The collector parses a variable as YAML when the reference is a whole value. */

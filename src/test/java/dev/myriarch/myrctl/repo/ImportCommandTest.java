@@ -51,6 +51,25 @@ final class ImportCommandTest {
     @TempDir private Path folder;
 
     @Test
+    void variableThatReplacesAPartOfASettingIsShownInItsPlace() {
+        CommandRun.write(
+                folder,
+                "web.yaml",
+                """
+                receivers: {nop: {}}
+                exporters:
+                  otlp_http:
+                    endpoint: https://backend.example.com
+                    headers: {Authorization: Bearer k3Jd92mZp1, api-key: w8Xn40qLs7}
+                service: {pipelines: {logs: {receivers: [nop], exporters: [otlp_http]}}}
+                """);
+
+        assertThat(CommandRun.in(folder, "import", "web.yaml").out())
+                .contains("Authorization is now \"Bearer ${env:OTLP_HTTP_AUTHORIZATION}\"; set")
+                .doesNotContain("api-key is now", "k3Jd92mZp1");
+    }
+
+    @Test
     void similarConfigurationsShareABlueprintAndRenderToWhatTheyWere() throws IOException {
         CommandRun.write(folder, "web.yaml", WEB);
         CommandRun.write(
