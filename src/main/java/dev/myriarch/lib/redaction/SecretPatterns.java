@@ -69,6 +69,16 @@ final class SecretPatterns {
 
     private static final List<Form> TOKENS =
             List.of(
+                    // A password as a bearer token, with characters that RFC 6750 does not allow.
+                    new Form(
+                            "earer",
+                            Pattern.compile(
+                                    "\\b[Bb]earer[ \\t]+([\\w.~+/-]+[!#$%*@^][\\w.~+/!#$%*@^={-]*)"),
+                            token ->
+                                    token.length() >= 8
+                                            && !token.contains("${")
+                                            && token.chars().anyMatch(Character::isDigit),
+                            FoundSecret::ofFreeText),
                     new Form(
                             " ",
                             Pattern.compile("(?i)\\bbearer[ \\t]+([A-Za-z0-9._~+/-]{8,}=*)"),

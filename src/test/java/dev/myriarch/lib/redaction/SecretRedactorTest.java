@@ -73,6 +73,14 @@ class SecretRedactorTest {
                     "collector:4317");
 
     @Test
+    void bearerTokenWithPunctuationIsRemovedWhole() {
+        assertThat(REDACTOR.redactMessage("denied for Bearer qZ7#pl$um, Bearer Sunflower9!tail."))
+                .doesNotContain("qZ7", "pl$um", "Sunflower", "tail");
+        assertThat(REDACTOR.redactMessage("send Bearer v2-key-${env:KEY}"))
+                .isEqualTo("send Bearer v2-key-${env:KEY}");
+    }
+
+    @Test
     void abbreviationAfterTokenContinuesASentence() {
         String prose = "decode next token: XML syntax error; read the token: EOF";
 
