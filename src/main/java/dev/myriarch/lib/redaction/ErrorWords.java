@@ -37,7 +37,7 @@ final class ErrorWords {
                     left length less level limit line list literal load location log logs long looking
                     malformed map mapper_parsing_exception match matching max memory message metadata
                     metric metrics minute mismatched missing month more move must name native negative
-                    never nil no non-quoted-field not null number numeric obfuscate object of old on only
+                    never next nil no non-quoted-field not null number numeric obfuscate object of old on only
                     open operation or out overflow pair pairs parse parse_from parsed parser parsing path
                     pattern permanent port priority process processing protocol queue quote quoted range
                     reached read reading record refused regex rejected remove request required resource

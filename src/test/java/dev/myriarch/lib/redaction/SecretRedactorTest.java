@@ -85,6 +85,7 @@ class SecretRedactorTest {
         String prose = "decode next token: XML syntax error; read the token: EOF";
 
         assertThat(REDACTOR.redactMessage(prose)).isEqualTo(prose);
+        assertThat(REDACTOR.redactMessage(ErrorWords.keep(prose))).contains("token: XML syntax");
         assertThat(REDACTOR.redactMessage("invalid token: QZKXWPLM")).doesNotContain("QZKX");
     }
 
