@@ -140,9 +140,22 @@ public final class RollbackPass {
         if (context.surroundings().executorBusy()) {
             return target;
         }
-        if (waits) {
+        Optional<Hold> offline =
+                RollbackRules.untilConnected(context, view)
+                        .filter(_ -> status == TargetStatus.IN_PROGRESS);
+        if (waits || offline.filter(hold -> context.now().isBefore(hold.until())).isPresent()) {
             draft.wake(awaitingTurn(context).until());
             return target;
+        }
+        if (offline.isPresent()) {
+            return updated(
+                    draft,
+                    view,
+                    RollbackRules.failed(
+                            context,
+                            target.with(next.state(), next.observations()),
+                            TargetReason.OFFLINE.text(),
+                            "the agent is offline, and could restart together with another when it returns; roll back again when it is connected"));
         }
         if (context.kind() == RolloutKind.VERSION) {
             target.observations()

@@ -48,6 +48,27 @@ public final class RollbackRules {
     }
 
     /**
+     * Under {@code oneAtATime}, a due target waits for its agent to connect, because offline agents
+     * with an offer restart together when they return. One that was changing or has failed does not
+     * wait: the change may be what keeps it offline.
+     */
+    static Optional<Verdict.Hold> untilConnected(DecisionContext context, TargetView view) {
+        TargetStatus status = view.target().state().status();
+        boolean applies =
+                context.policy().gates().oneAtATime()
+                        && context.kind() == RolloutKind.CONFIG
+                        && status != TargetStatus.FAILED
+                        && !status.isRunning();
+        return view.agent()
+                .filter(agent -> applies && !agent.link().online())
+                .map(agent -> {
+                    Instant since = agent.link().since();
+                    return ApplyRules.hold(
+                            context, agent, since, ApplyRules.deadline(context, agent, since));
+                });
+    }
+
+    /**
      * Offers an agent that has just failed its previous configuration, if the policy says so. Its
      * target stays failed, so the failure threshold and a retry see it.
      */

@@ -78,6 +78,10 @@ final class TargetHolds {
         if (isBack && RollbackRules.isDue(target) && StartRules.awaitsPeer(context, view)) {
             return Optional.of(RollbackPass.awaitingTurn(context));
         }
+        Optional<Hold> offline = RollbackRules.untilConnected(context, view);
+        if (isBack && RollbackRules.isDue(target) && offline.isPresent()) {
+            return offline;
+        }
         Optional<Verdict> verdict =
                 switch (target.state().status()) {
                     case PENDING, WAITING_WINDOW -> Optional.of(waiting(context, slots, view));

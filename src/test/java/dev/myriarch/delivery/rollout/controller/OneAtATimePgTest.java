@@ -45,6 +45,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -135,6 +136,32 @@ final class OneAtATimePgTest {
                 views.shown(id, RolloutView.Surroundings.calm(Duration.ZERO)).orElseThrow();
         assertThat(RolloutWaiting.of(shown, now()).targets().values().toString())
                 .contains("the policy restarts one agent of the fleet at a time");
+        runToTheEnd();
+        assertThat(status(id)).isEqualTo(RolloutStatus.ROLLED_BACK);
+        assertThat(running.values()).containsOnly(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, ROLLING_BACK", "90, FAILED"})
+    void gatewaysThatAreCutOffDuringARollbackDoNotRestartTogetherWhenTheyReturn(
+            int stepsOffline, RolloutStatus meanwhile) {
+        connect(3);
+        String before = desired(0);
+        RolloutId id = commit("r2");
+        runUntil(() -> restarts.size() == 3);
+        offline.addAll(restarts.subList(0, 2));
+        offline.forEach(fleet::disconnect);
+        rollBack(id);
+        IntStream.range(0, stepsOffline).forEach(_ -> step());
+
+        offline.forEach(fleet::reconnect);
+        offline.clear();
+        step();
+
+        assertThat(status(id)).isEqualTo(meanwhile);
+        if (meanwhile == RolloutStatus.FAILED) {
+            rollBack(id);
+        }
         runToTheEnd();
         assertThat(status(id)).isEqualTo(RolloutStatus.ROLLED_BACK);
         assertThat(running.values()).containsOnly(before);
