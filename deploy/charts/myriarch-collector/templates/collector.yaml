@@ -52,6 +52,8 @@ metadata:
   labels: {{- include "collector.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
+  # Otherwise gateways that are all unready would block the drain of their nodes.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {{- include "collector.selector" . | nindent 6 }}
 {{- end }}
