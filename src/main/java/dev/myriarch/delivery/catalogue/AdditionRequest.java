@@ -33,11 +33,13 @@ public record AdditionRequest(
             entry.configuration()
                     .chart()
                     .preset()
-                    .ifPresent(preset -> fitted.putAll(preset.parameters()));
-            fitted.keySet()
-                    .removeIf(key ->
-                            !values.containsKey(key) && values.containsKey(name.parameter(key)));
-            fitted.putAll(values);
+                    .map(ChartNeeds.Preset::parameters)
+                    .orElse(Map.of())
+                    .forEach((key, value) -> {
+                        if (!values.containsKey(name.parameter(key))) {
+                            fitted.putIfAbsent(key, value);
+                        }
+                    });
         }
         return new AdditionRequest(entry, blueprint, name, fitted, pipelines);
     }

@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Writes the Helm command that installs or upgrades collectors, for Bash and Zsh. Secrets go from
@@ -40,10 +41,18 @@ public final class ChartCommand {
     }
 
     /** Sets a value that Helm must not read as a number or a list. */
-    public void set(String key, String value) {
+    void set(String key, String value) {
         String escaped =
                 value.replace("\\", "\\\\").replace(",", "\\,").replaceFirst("^\\{", "\\\\{");
         options.add("--set-string " + ShellWords.quote(key + "=" + escaped));
+    }
+
+    void setList(String key, List<String> names) {
+        String json =
+                names.stream()
+                        .map(name -> '"' + name + '"')
+                        .collect(Collectors.joining(",", "[", "]"));
+        options.add("--set-json " + ShellWords.quote(key + "=" + json));
     }
 
     void enable(ChartNeeds.Preset preset) {

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Derives from a fleet the Helm command whose pods join it: attributes from its selector, presets
@@ -86,6 +87,13 @@ public final class FleetChartCommand {
         ChartCommand command = new ChartCommand(release(fleet));
         command.set("endpoint", endpoint);
         command.set("mode", mode.text());
+        if (mode == ChartMode.NODE) {
+            command.setList("hostFolders", List.of());
+        }
+        List<String> ports = otlpPorts(config);
+        if (mode == ChartMode.GATEWAY && !ports.isEmpty()) {
+            command.setList("readiness.ports", ports);
+        }
         attributes(fleet)
                 .forEach((key, value) ->
                         command.set("attributes." + key.replace(".", "\\."), value));
@@ -177,12 +185,36 @@ public final class FleetChartCommand {
                 .toList();
     }
 
+    /** The names of the chart's ports on which a pipeline receives OTLP. */
+    private static List<String> otlpPorts(byte[] body) {
+        Value config = parse(body);
+        List<Value> protocols =
+                config.at("service").at("pipelines").entriesOrEmpty().values().stream()
+                        .flatMap(pipeline -> pipeline.at("receivers").textsOrEmpty().stream())
+                        .filter(id -> BlueprintOutline.type(id).equals("otlp"))
+                        .map(id -> config.at("receivers").at(id).at("protocols"))
+                        .toList();
+        return Stream.of(Map.entry("grpc", ":4317"), Map.entry("http", ":4318"))
+                .filter(port ->
+                        protocols.stream()
+                                .anyMatch(each ->
+                                        each.at(port.getKey()).at("endpoint")
+                                                        instanceof Value.Text(String address)
+                                                && address.endsWith(port.getValue())))
+                .map(port -> "otlp-" + port.getKey())
+                .toList();
+    }
+
+    private static Value parse(byte[] config) {
+        return YamlReader.read(config, YamlLimits.defaults()).getFirst().toValue();
+    }
+
     /**
      * The presets of the entries whose first component the configuration has, or whose mounts it
      * names.
      */
     private static List<ChartNeeds.Preset> presets(byte[] body) {
-        Value config = YamlReader.read(body, YamlLimits.defaults()).getFirst().toValue();
+        Value config = parse(body);
         String receivers = config.at("receivers").toString();
         return Catalogue.bundled().entries().stream()
                 .flatMap(entry ->

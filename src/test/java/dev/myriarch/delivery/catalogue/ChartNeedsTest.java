@@ -92,6 +92,12 @@ final class ChartNeedsTest {
                             .flatMap(rule -> RenderedChart.permissions(rule).stream())
                             .toList();
             assertThat(pod.permissions()).containsAll(permissions);
+            // The preset for events also serves k8s_events, which reads the core group.
+            assertThat(pod.permissions())
+                    .filteredOn(each -> !permissions.contains(each))
+                    .allMatch(each ->
+                            name.equals("kubernetes-events")
+                                    && each.matches("(get|list|watch) (events.k8s.io)?/events"));
             assertThat(pod.hasApiToken()).isEqualTo(!permissions.isEmpty());
             assertThat(pod.variables()).containsAll(needs.variables());
             byte[] config = config(added, pod);
@@ -216,6 +222,44 @@ final class ChartNeedsTest {
         assertThat(command(readsAll, readsAll.fleets().getFirst()).variables())
                 .as("it asks for no variable that the chart sets")
                 .containsExactly("BACKEND_KEY", TOKEN);
+    }
+
+    @Test
+    void theCommandForANodeFleetMountsOnlyWhatItReads() {
+        Snapshot snapshot =
+                repository(
+                                "{}",
+                                CONFIG.replace(
+                                                "{otlp: {protocols: {grpc: {}}}}",
+                                                "{kubeletstats: {}}")
+                                        .replace("[otlp]", "[kubeletstats]"))
+                        .snapshot();
+
+        RenderedChart.Pod pod =
+                render(command(snapshot, snapshot.fleets().getFirst())).pod("f-collector");
+
+        assertThat(pod.permissions()).containsExactly("get /nodes/stats");
+        assertThat(pod.hostMounts()).isEmpty();
+    }
+
+    @Test
+    void theGatewaysOfAFleetAreReadyOnlyWithItsPortsOpenAndBlockNoDrainWhileUnready() {
+        String receivers =
+                """
+                {otlp: {protocols: {grpc: {endpoint: "${env:POD_IP}:4317"}}},\
+                 otlp/unused: {protocols: {http: {endpoint: "${env:POD_IP}:4318"}}}}\
+                """;
+        Snapshot snapshot =
+                repository("{}", CONFIG.replace("{otlp: {protocols: {grpc: {}}}}", receivers))
+                        .snapshot();
+
+        RenderedChart chart = render(command(snapshot, snapshot.fleets().getFirst()));
+
+        assertThat(chart.pod("f-collector").probe()).endsWith("all", "4317/TCP");
+        assertThat(chart.objects())
+                .filteredOn(each -> each.at("kind").equals(Value.of("PodDisruptionBudget")))
+                .extracting(each -> each.at("spec").at("unhealthyPodEvictionPolicy"))
+                .containsExactly(Value.of("AlwaysAllow"));
     }
 
     @ParameterizedTest

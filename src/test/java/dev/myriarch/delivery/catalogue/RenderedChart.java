@@ -133,6 +133,10 @@ record RenderedChart(List<Value> objects) {
                     .toList();
         }
 
+        List<String> probe() {
+            return container().at("readinessProbe").at("exec").at("command").textsOrEmpty();
+        }
+
         boolean hasApiToken() {
             return spec().at("automountServiceAccountToken").equals(Value.of(true));
         }
