@@ -52,7 +52,7 @@ public final class InitCommand implements Callable<Integer> {
     private static final String VERSION = "COLLECTOR_VERSION";
 
     /** The endpoint in the fleet's template. */
-    private static final String EXAMPLE_GATEWAY = "gateway.example.com:4317";
+    static final String EXAMPLE_GATEWAY = "gateway.example.com:4317";
 
     private static final Pattern HOST_AND_PORT =
             Pattern.compile("(?:\\w[\\w.-]{0,252}|\\[[0-9a-fA-F:.]{2,45}]):([1-9][0-9]{0,4})");
@@ -126,9 +126,7 @@ public final class InitCommand implements Callable<Integer> {
     private int writeKubernetes() {
         KubernetesStarter.Result starter;
         try {
-            starter =
-                    KubernetesStarter.build(
-                            kubernetes.settings(cli, gateway, !gateway.equals(EXAMPLE_GATEWAY)));
+            starter = KubernetesStarter.build(kubernetes.settings(cli, gateway));
         } catch (MyriarchException e) {
             throw CommandException.trouble(OutputText.plain(String.valueOf(e.getMessage())));
         }

@@ -98,10 +98,9 @@ final class KubernetesOptions {
 
     /**
      * @param gateway the destination if none is named
-     * @param isGatewayGiven whether the user chose it
      */
-    KubernetesStarter.Settings settings(CliContext cli, String gateway, boolean isGatewayGiven) {
-        if (isGatewayGiven && !destinations.isEmpty()) {
+    KubernetesStarter.Settings settings(CliContext cli, String gateway) {
+        if (!gateway.equals(InitCommand.EXAMPLE_GATEWAY) && !destinations.isEmpty()) {
             throw CommandException.trouble("give either --gateway or --destination");
         }
         if (destinations.isEmpty() && !values.isEmpty()) {

@@ -224,6 +224,14 @@ final class KubernetesStarter {
                     "set endpoint in %s, such as wss://myriarch.example.com/v1/opamp"
                             .formatted(ChartCommand.VALUES_FILE));
         }
+        if (settings.destinations()
+                .getFirst()
+                .values()
+                .containsValue(InitCommand.EXAMPLE_GATEWAY)) {
+            notes.add(
+                    "the gateways send to %s; replace it in gitops/blueprints/kubernetes-gateway.yaml, or start again with --destination"
+                            .formatted(InitCommand.EXAMPLE_GATEWAY));
+        }
         if (!accepts("traces")) {
             notes.add("no destination accepts traces, so the collectors refuse them");
         }

@@ -115,6 +115,14 @@ final class InitKubernetesTest {
     }
 
     @Test
+    void withoutADestinationItSaysThatTheDataGoesToAPlaceholder() {
+        assertThat(run("init a --kubernetes").out())
+                .contains("note: the gateways send to gateway.example.com:4317");
+        assertThat(run("init b --kubernetes --gateway b:4317").out())
+                .doesNotContain("the gateways send to");
+    }
+
+    @Test
     void aPodWinsOverTheLinuxFleetOfAnEarlierRelease() {
         run("init --kubernetes");
         CommandRun.object(
