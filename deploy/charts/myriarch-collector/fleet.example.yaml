@@ -7,5 +7,4 @@ spec:
   selector:
     matchAttributes: {os.type: linux, site.type: kubernetes}
   blueprint: k8s-gateway
-  # Pods that are gone leave counts, alerts and waves after this time.
-  offlineRetention: 5m
+  # No offlineRetention: gateways that it removed would return as new agents, and change together.
