@@ -37,7 +37,7 @@ public final class EvidenceCapability implements Capability {
                                                 .rendered()
                                                 .layers(fleet, new ConfigHash(hash)),
                                 rollout -> files(artifacts, rollout),
-                                statement -> core.knownSecrets().removeFrom(statement)),
+                                statement -> core.knownSecrets().removeFromFields(statement)),
                         keys(core, key)::current);
     }
 

@@ -77,7 +77,10 @@ public final class NotificationsCapability implements Capability {
                                 new Notifier.Memory(
                                         values,
                                         states,
-                                        text -> core.knownSecrets().removeFrom(text)),
+                                        text ->
+                                                core.knownSecrets()
+                                                        .withCutCopies()
+                                                        .removeFrom(text)),
                                 core.clock(),
                                 Notifier.Patience.DEFAULT,
                                 (channel, succeeded) ->

@@ -23,7 +23,9 @@ public final class SecretsCapability implements Capability {
         this.secrets = core.repository().secrets();
         // Before the first request.
         refresh();
-        lifecycle.add("log redaction", LogSetup.redact(text -> secrets.latest().removeFrom(text)));
+        lifecycle.add(
+                "log redaction",
+                LogSetup.redact(text -> secrets.latest().withCutCopies().removeFrom(text)));
     }
 
     @Override

@@ -110,25 +110,33 @@ final class KnownSecretsFilter implements ApiFilter {
     }
 
     private static byte[] redact(byte[] body, UnaryOperator<String> redaction) {
-        return redaction.apply(new String(body, UTF_8)).getBytes(UTF_8);
+        String text = new String(body, UTF_8);
+        String redacted = redaction.apply(text);
+        return redacted.equals(text) ? body : redacted.getBytes(UTF_8);
     }
 
     /** Changes only string values, and builds no tree: a response can have 100,000 items. */
     static String redactJson(String json, KnownSecrets known) {
         StringBuilder out = new StringBuilder(0);
         int copied = 0;
+        String key = "";
+        int afterKey = -1;
         int start = json.indexOf('"');
         while (start >= 0) {
             int end = start + 1;
             while (json.charAt(end) != '"') {
                 end += json.charAt(end) == '\\' ? 2 : 1;
             }
-            String text =
-                    json.startsWith(":", end + 1) ? "" : unquote(json.substring(start + 1, end));
-            String redacted = known.removeFrom(text);
-            if (!redacted.equals(text)) {
-                out.append(json, copied, start).append(Json.write(Value.of(redacted)));
-                copied = end + 1;
+            String text = unquote(json.substring(start + 1, end));
+            if (json.startsWith(":", end + 1)) {
+                key = text;
+                afterKey = end + 2;
+            } else {
+                String redacted = known.removeFromField(start == afterKey ? key : "", text);
+                if (!redacted.equals(text)) {
+                    out.append(json, copied, start).append(Json.write(Value.of(redacted)));
+                    copied = end + 1;
+                }
             }
             start = json.indexOf('"', end + 1);
         }

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * postgres} everywhere would damage other texts and reveal the password. Immutable.
  */
 public final class KnownSecrets {
-    public static final KnownSecrets NONE = new KnownSecrets(List.of(), List.of(), true);
+    public static final KnownSecrets NONE = new KnownSecrets(List.of(), List.of(), true, false);
 
     /** Of all values and their encodings, which then take about 20 MB. */
     static final int MAX_CHARACTERS = 8 << 20;
@@ -36,11 +37,17 @@ public final class KnownSecrets {
     private final List<TextIndex> indexes;
     private final List<String> values;
     private final boolean isComplete;
+    private final boolean removesCutCopies;
 
-    private KnownSecrets(List<TextIndex> indexes, List<String> values, boolean isComplete) {
+    private KnownSecrets(
+            List<TextIndex> indexes,
+            List<String> values,
+            boolean isComplete,
+            boolean removesCutCopies) {
         this.indexes = indexes;
         this.values = values;
         this.isComplete = isComplete;
+        this.removesCutCopies = removesCutCopies;
     }
 
     /** Of the distinctive ones among {@code secrets}. At the limit, encodings are dropped first. */
@@ -60,7 +67,8 @@ public final class KnownSecrets {
         }
         return values.isEmpty()
                 ? NONE
-                : new KnownSecrets(List.of(new TextIndex(forms)), List.copyOf(values), room >= 0);
+                : new KnownSecrets(
+                        List.of(new TextIndex(forms)), List.copyOf(values), room >= 0, false);
     }
 
     /**
@@ -69,12 +77,17 @@ public final class KnownSecrets {
      * @param names identifiers that other texts refer to; a secret that is part of one is left out
      */
     public static KnownSecrets of(Collection<FoundSecret> found, Stream<String> names) {
-        KnownSecrets all =
-                of(
-                        found.stream()
-                                .filter(FoundSecret::isConfirmed)
-                                .flatMap(each -> each.values().stream())
-                                .toList());
+        return ofValues(
+                found.stream()
+                        .filter(FoundSecret::isConfirmed)
+                        .flatMap(each -> each.values().stream())
+                        .toList(),
+                names);
+    }
+
+    /** Of the distinctive ones among {@code secrets} that are not part of one of the names. */
+    public static KnownSecrets ofValues(Collection<String> secrets, Stream<String> names) {
+        KnownSecrets all = of(secrets);
         if (all.isEmpty()) {
             return all;
         }
@@ -108,7 +121,16 @@ public final class KnownSecrets {
         return new KnownSecrets(
                 Stream.concat(indexes.stream(), other.indexes.stream()).toList(),
                 values,
-                isComplete && other.isComplete);
+                isComplete && other.isComplete,
+                removesCutCopies);
+    }
+
+    /**
+     * Also removes the start of a secret that an ellipsis cuts off. Never use it for a text that a
+     * viewer can both choose and read: they could extend a known start letter by letter.
+     */
+    public KnownSecrets withCutCopies() {
+        return new KnownSecrets(indexes, values, isComplete, true);
     }
 
     public boolean isEmpty() {
@@ -135,18 +157,36 @@ public final class KnownSecrets {
         return removeFrom(tree, _ -> SecretRedactor.HIDDEN);
     }
 
+    /** The same for a response or a report, whose {@link IdentifyingFields} stay. */
+    public Value removeFromFields(Value document) {
+        return mapTexts("", document, this::removeFromField);
+    }
+
+    /** The same for the value of one field. */
+    public String removeFromField(String field, String text) {
+        String redacted = removeFrom(text);
+        return redacted.equals(text) || IdentifyingFields.contain(field, text) ? text : redacted;
+    }
+
     Value removeFrom(Value tree, UnaryOperator<String> marker) {
+        return mapTexts("", tree, (_, text) -> removeFrom(text, marker));
+    }
+
+    /**
+     * @param change gets the key of a text, which is empty in a list, and the text
+     */
+    private Value mapTexts(String field, Value tree, BinaryOperator<String> change) {
         if (isEmpty()) {
             return tree;
         }
         return switch (tree) {
-            case Value.Text(String text) -> Value.of(removeFrom(text, marker));
+            case Value.Text(String text) -> Value.of(change.apply(field, text));
             case Value.Sequence(List<Value> elements) ->
                     new Value.Sequence(
-                            elements.stream().map(each -> removeFrom(each, marker)).toList());
+                            elements.stream().map(each -> mapTexts("", each, change)).toList());
             case Value.Mapping(Map<String, Value> entries) -> {
                 Map<String, Value> cleaned = new LinkedHashMap<>();
-                entries.forEach((key, entry) -> cleaned.put(key, removeFrom(entry, marker)));
+                entries.forEach((key, entry) -> cleaned.put(key, mapTexts(key, entry, change)));
                 yield new Value.Mapping(cleaned);
             }
             case Value.Int _, Value.Decimal _, Value.Bool _, Value.Null _ -> tree;
@@ -178,7 +218,7 @@ public final class KnownSecrets {
     private int lengthAt(String text, int at) {
         int longest = 0;
         for (int index = 0; index < indexes.size(); index++) {
-            longest = Math.max(longest, indexes.get(index).lengthAt(text, at));
+            longest = Math.max(longest, indexes.get(index).lengthAt(text, at, removesCutCopies));
         }
         return longest;
     }

@@ -15,10 +15,16 @@ final class SecretEncodings {
     /** Go leaves these as they are in the user information of a URL. */
     private static final List<String> KEPT_IN_USER_INFO = List.of("$", "&", "+", ",", ";", "=");
 
+    /** Code points after which an error of a rendering cuts off the value that it quotes. */
+    private static final int QUOTED = 40;
+
     private SecretEncodings() {}
 
     static Set<String> of(String secret) {
         Set<String> forms = new LinkedHashSet<>();
+        if (secret.codePointCount(0, secret.length()) > QUOTED) {
+            forms.add(secret.substring(0, secret.offsetByCodePoints(0, QUOTED)) + "…");
+        }
         for (int offset = 0; offset < 3; offset++) {
             String encoded = base64(secret, offset);
             forms.add(encoded);

@@ -35,17 +35,19 @@ final class TextIndex {
     }
 
     /**
-     * The length of the longest text that starts at {@code at}, or of the start of one that is cut
-     * off by an ellipsis; 0 for none.
+     * The length of the longest text that starts at {@code at}; 0 for none.
+     *
+     * @param orCut also finds the start of a text that an ellipsis cuts off
      */
-    int lengthAt(String text, int at) {
+    int lengthAt(String text, int at, boolean orCut) {
         if (text.length() - at < MIN_LENGTH || !starts.get(hash(text, at))) {
             return 0;
         }
         int floor = floor(text, at);
         int common = common(floor, text, at);
         int longest = Math.max(common, common(floor + 1, text, at));
-        if (longest >= MIN_LENGTH
+        if (orCut
+                && longest >= MIN_LENGTH
                 && (text.startsWith("…", at + longest) || text.startsWith("...", at + longest))) {
             return longest;
         }

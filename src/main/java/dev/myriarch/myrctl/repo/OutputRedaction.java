@@ -19,7 +19,8 @@ final class OutputRedaction {
         known =
                 Stream.of(revisions)
                         .map(each -> each.secrets().known())
-                        .reduce(KnownSecrets.NONE, KnownSecrets::and);
+                        .reduce(KnownSecrets.NONE, KnownSecrets::and)
+                        .withCutCopies();
         comparing = new SecretRedactor(new byte[32], SettingSecrets.bundled()).knowing(() -> known);
     }
 

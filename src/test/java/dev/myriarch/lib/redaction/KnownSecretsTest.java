@@ -42,10 +42,25 @@ class KnownSecretsTest {
         assertThat(KNOWN.removeFrom(encoded)).matches("\\w{0,6}\\[REDACTED]\\w?=*");
     }
 
+    /** A search echoes its text, so a viewer could extend a known start letter by letter. */
+    @ParameterizedTest
+    @ValueSource(strings = {"…", "..."})
+    void doesNotConfirmAGuessedStartOfASecret(String ellipsis) {
+        String secret = "sk_live_51HqZx7Lw9x2Kp4Rt8v";
+        KnownSecrets known = KnownSecrets.of(List.of(secret));
+
+        for (int length = 1; length < secret.length(); length++) {
+            String guess = secret.substring(0, length) + ellipsis;
+            assertThat(known.removeFrom(guess)).isEqualTo(guess);
+        }
+    }
+
     @Test
     void removesTheStartOfASecretThatAMessageCutOff() {
-        assertThat(KNOWN.removeFrom("not \"Blue \"Kettle…\"")).isEqualTo("not \"[REDACTED]…\"");
-        assertThat(KNOWN.removeFrom("Blue \"Kettle is a name"))
+        KnownSecrets known = KNOWN.withCutCopies();
+
+        assertThat(known.removeFrom("not \"Blue \"Kettle…\"")).isEqualTo("not \"[REDACTED]…\"");
+        assertThat(known.removeFrom("Blue \"Kettle is a name"))
                 .isEqualTo("Blue \"Kettle is a name");
     }
 

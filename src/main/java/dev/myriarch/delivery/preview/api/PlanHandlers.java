@@ -129,7 +129,11 @@ public final class PlanHandlers {
                         active.get().map(Snapshot::revision),
                         result.issues(),
                         preview);
-        return result.soundPart().secrets().known().removeFrom(plan.toValue());
+        return result.soundPart()
+                .secrets()
+                .known()
+                .withCutCopies()
+                .removeFromFields(plan.toValue());
     }
 
     private Fetch.Content content(GitOpsPlanRequestDto asked) {

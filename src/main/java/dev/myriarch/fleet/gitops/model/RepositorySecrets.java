@@ -54,6 +54,10 @@ public final class RepositorySecrets {
     /** Secrets that are not distinctive enough to be known, as messages quote them. */
     private final Set<String> quotedSecrets = new HashSet<>();
 
+    /** Of the blueprints' configurations, such as component IDs. */
+    private final Set<String> keys = new HashSet<>();
+
+    private final List<RepositoryObject> objects;
     private final boolean hasSecrets;
     private final KnownSecrets known;
 
@@ -71,12 +75,9 @@ public final class RepositorySecrets {
         blueprints.values().forEach(each -> found.addAll(each.literals()));
         SecretRedactor finder = redactor.reportingTo(found::add);
         objects.forEach(object -> find(object, finder));
-        known =
-                KnownSecrets.of(
-                        found,
-                        Stream.concat(
-                                blueprints.values().stream().flatMap(each -> each.keys().stream()),
-                                objects.stream().flatMap(RepositorySecrets::names)));
+        this.objects = objects;
+        blueprints.values().forEach(each -> keys.addAll(each.keys()));
+        known = KnownSecrets.of(found, names());
         hasSecrets = !found.isEmpty();
         found.stream()
                 .filter(FoundSecret::isConfirmed)
@@ -103,8 +104,12 @@ public final class RepositorySecrets {
         return related;
     }
 
-    /** What API clients and links refer to. */
-    private static Stream<String> names(RepositoryObject object) {
+    /** What API clients and links refer to. A part of a name is not removed as a secret. */
+    public Stream<String> names() {
+        return Stream.concat(keys.stream(), objects.stream().flatMap(RepositorySecrets::namesOf));
+    }
+
+    private static Stream<String> namesOf(RepositoryObject object) {
         Stream<String> hosts =
                 object instanceof Inventory inventory
                         ? inventory.entries().stream()
@@ -213,7 +218,7 @@ public final class RepositorySecrets {
 
     /** An invalid value of a parameter is removed even if it is too short to be known. */
     public Issue redact(Issue issue) {
-        String message = known.removeFrom(issue.message());
+        String message = known.withCutCopies().removeFrom(issue.message());
         if (issue.is(IssueCode.INVALID_PARAMETER) || issue.is(IssueCode.INVALID_PARAMETER_VALUE)) {
             message =
                     QUOTED.matcher(message)

@@ -80,7 +80,10 @@ public final class ServerSecrets {
         if (snapshot.isPresent()) {
             kept = merge(kept, own(snapshot).reveal(), now);
         }
-        shared = KnownSecrets.of(kept.entries().keySet());
+        shared =
+                KnownSecrets.ofValues(
+                        kept.entries().keySet(),
+                        snapshot.stream().flatMap(each -> each.secrets().names()));
         latest = own(snapshot).and(shared);
         byte[] after = Json.write(kept).getBytes(StandardCharsets.UTF_8);
         boolean isStored =

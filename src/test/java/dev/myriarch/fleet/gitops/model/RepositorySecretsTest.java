@@ -2,6 +2,7 @@ package dev.myriarch.fleet.gitops.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.TestRepository;
@@ -86,6 +87,30 @@ class RepositorySecretsTest {
         assertThat(secrets.redactParameter("base", "q", Value.of("other")))
                 .isEqualTo(Value.of("[REDACTED]"));
         assertThat(secrets.known().removeFrom("the other one")).isEqualTo("the other one");
+    }
+
+    @Test
+    void aLongSecretIsRemovedFromAMessageThatQuotesItsStart() {
+        String secret = VALUE.repeat(4);
+        RepositorySecrets secrets = repository("password", secret).snapshot().secrets();
+
+        assertThat(secrets.known().removeFrom("not " + Quote.of(secret)))
+                .isEqualTo("not \"[REDACTED]\"");
+    }
+
+    @Test
+    void aValidationErrorHasNoStartOfASecret() {
+        TestRepository repository =
+                repository("authorization", "[[ .params.q ]]")
+                        .object(
+                                "Fleet",
+                                "f",
+                                "{blueprint: base, selector: {}, parameters: {q: Bearer %s}}"
+                                        .formatted(VALUE.repeat(4)));
+
+        assertThat(repository.issues().stream().map(Issue::message))
+                .anyMatch(message -> message.contains("Bearer [REDACTED]"))
+                .noneMatch(message -> message.contains("Kettle"));
     }
 
     @Test

@@ -24,10 +24,15 @@ class ServerSecretsPgTest {
     }
 
     private ServerSecrets replica(String password, Instant now) {
-        Snapshot snapshot =
-                TestRepository.empty()
-                        .blueprint("base", "receivers: {nop: {password: '%s'}}".formatted(password))
-                        .snapshot(password);
+        return replica(repository(password).snapshot(password), now);
+    }
+
+    private static TestRepository repository(String password) {
+        return TestRepository.empty()
+                .blueprint("base", "receivers: {nop: {password: '%s'}}".formatted(password));
+    }
+
+    private ServerSecrets replica(Snapshot snapshot, Instant now) {
         ServerSecrets secrets =
                 new ServerSecrets(
                         () -> Optional.of(snapshot),
@@ -35,6 +40,19 @@ class ServerSecretsPgTest {
         assertThat(secrets.refresh(now)).isTrue();
         assertThat(secrets.refresh(now)).as("without a new revision").isFalse();
         return secrets;
+    }
+
+    @Test
+    void aRemovedSecretThatHasBecomeTheNameOfAFleetIsShown() {
+        replica("stores-2026", START);
+        replica("Blue-Kettle-71", START);
+        Snapshot withFleet =
+                repository("${env:PASSWORD}")
+                        .object("Fleet", "stores-2026", "{blueprint: base, selector: {}}")
+                        .snapshot("r3");
+
+        assertThat(replica(withFleet, START).current().removeFrom("stores-2026 Blue-Kettle-71"))
+                .isEqualTo("stores-2026 [REDACTED]");
     }
 
     @Test
