@@ -273,6 +273,11 @@ public final class SecretRedactor {
                 value, ConfigLocation.secret(isCertain ? Secrecy.CERTAIN : Secrecy.POSSIBLE));
     }
 
+    /** The same for a label, which searches and executors need if it is a lookup key. */
+    public String redactLabel(String name, String value) {
+        return SecretNames.isHarmlessKey(name) ? redactForms(value) : redactAttribute(name, value);
+    }
+
     /** Telemetry such as a log record, in which every key is the name of an attribute. */
     public Value redactData(String name, Value data) {
         return switch (data) {

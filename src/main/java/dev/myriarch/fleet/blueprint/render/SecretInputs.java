@@ -84,7 +84,7 @@ public final class SecretInputs {
         boolean isSecret =
                 uses.getOrDefault(input, Set.of()).stream()
                         .anyMatch(use -> use.location().equals(BlueprintSecrets.CERTAIN));
-        return isSecret ? redactor.redactValue(value) : redactor.redactAttribute(name, value);
+        return isSecret ? redactor.redactValue(value) : redactor.redactLabel(name, value);
     }
 
     private Value redact(List<String> input, Value value, SecretRedactor redactor) {

@@ -152,6 +152,19 @@ class RepositorySecretsTest {
                 .containsExactlyInAnyOrder("label dsn", "label pin");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "public_key, 3f9a1c7e5b2d8f4a60c1",
+        "partition_key, 3f9a1c7e5b2d8f4a60c1",
+        "ingest_key, [REDACTED]"
+    })
+    void aLabelThatIsALookupKeyIsStoredAsItIs(String name, String stored) {
+        RepositorySecrets secrets = repository("endpoint", "host").snapshot().secrets();
+
+        assertThat(secrets.redactStoredLabels(Map.of(name, "3f9a1c7e5b2d8f4a60c1")))
+                .containsEntry(name, stored);
+    }
+
     @Test
     void aSecretThatIsAlsoTheNameOfAFleetIsNotRemovedEverywhere() {
         assertThat(
