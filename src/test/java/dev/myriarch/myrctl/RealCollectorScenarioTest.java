@@ -98,6 +98,25 @@ final class RealCollectorScenarioTest {
     }
 
     @Test
+    void longErrorLosesItsSecretsBeforeItIsShortened() {
+        String secret = "zq1-zq2-zq3-zq4-zq5-zq6-zq7";
+        repository(
+                "r",
+                """
+                receivers: {otlp: {protocols: {http: {}}}}
+                processors: {transform: {log_statements: ['set(log.body, "%s") wher true']}}
+                exporters: {otlp_http: {endpoint: "https://backend.test", headers: {x-api-key: %s}}}
+                service: {pipelines: {logs: {receivers: [otlp], processors: [transform], exporters: [otlp_http]}}}
+                """
+                        .formatted((secret + " ").repeat(60), secret));
+
+        assertThat(run("validate", "r").out())
+                .contains("collector_rejects", "…")
+                .doesNotContain("zq")
+                .doesNotContainPattern("…[-zq]*\\d");
+    }
+
+    @Test
     void referencesToTheHostCauseNoError() {
         repository("r", ROUTING);
 

@@ -173,7 +173,9 @@ public final class CollectorValidation {
                     verdict.path().depth() == 0 ? "the configuration" : verdict.path().toString();
             String reason =
                     Ellipsis.inMiddle(
-                            origins.redact(verdict.message(), rendering.config()),
+                            origins.redact(
+                                    snapshot.secrets().known().removeFrom(verdict.message()),
+                                    rendering.config()),
                             MAX_MESSAGE_LENGTH);
             Origin origin = origins.of(verdict.path());
             add(
