@@ -10,6 +10,8 @@ import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.render.ParameterCheck;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.ParsedRepository;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
@@ -24,6 +26,7 @@ import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -237,12 +240,12 @@ public final class AdditionPlanner {
 
     /**
      * Entries name a renamed component by its old name, which all supported releases accept. The
-     * new name replaces it when no sample agent is too old for it.
+     * new name replaces it when no affected sample agent is too old for it.
      */
     private String expand(String template) {
         String config = request.name().expand(template);
         List<Optional<String>> versions =
-                snapshot.samples().stream().map(SampleAgent::collectorVersion).toList();
+                affectedSamples().stream().map(SampleAgent::collectorVersion).toList();
         if (versions.isEmpty()
                 || versions.stream()
                         .anyMatch(each -> each.isEmpty() || ComponentAliases.isOlder(each))) {
@@ -257,6 +260,25 @@ public final class AdditionPlanner {
             }
         }
         return config;
+    }
+
+    /** Those of the blueprint's fleets; all of them if one of these fleets has none. */
+    private List<SampleAgent> affectedSamples() {
+        List<String> fleets =
+                snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of());
+        List<SampleAgent> affected = new ArrayList<>();
+        Set<String> covered = new HashSet<>();
+        for (SampleAgent sample : snapshot.samples()) {
+            Map<String, String> view =
+                    snapshot.hypothetical(sample.attributes(), sample.labels(), Optional.empty())
+                            .attributes();
+            if (snapshot.match(view) instanceof FleetMatcher.Match.Member(Fleet fleet)
+                    && fleets.contains(fleet.name())) {
+                affected.add(sample);
+                covered.add(fleet.name());
+            }
+        }
+        return fleets.isEmpty() || !covered.containsAll(fleets) ? snapshot.samples() : affected;
     }
 
     private static Set<String> ids(String config, ComponentKind kind) {
