@@ -54,6 +54,7 @@ record ChangeScope(
      * @param disconnected receivers that no longer feed this exporter and feed no new one
      * @param delay how long processors and its queue may hold items back
      * @param isShared a receiver whose senders can move to another host
+     * @param closesAddress a receiver that gives up an address on which it listened
      * @param hasNewSource an exporter that a receiver feeds only after the change
      * @param queueUnit what an exporter's queue counts after the change, if its settings are known
      */
@@ -65,6 +66,7 @@ record ChangeScope(
             Set<ComponentSignal> disconnected,
             Duration delay,
             boolean isShared,
+            boolean closesAddress,
             boolean hasNewSource,
             Optional<QueueContent.Unit> queueUnit) {
         boolean isExporter() {
@@ -128,6 +130,7 @@ record ChangeScope(
                 Set.of(),
                 Duration.ZERO,
                 isReceiver,
+                false,
                 false,
                 Optional.empty());
     }

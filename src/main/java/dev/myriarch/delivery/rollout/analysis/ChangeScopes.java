@@ -236,6 +236,7 @@ final class ChangeScopes {
                     Set.of(),
                     Duration.ZERO,
                     isShared(name),
+                    closesAddress(name),
                     false,
                     Optional.empty());
         }
@@ -258,6 +259,7 @@ final class ChangeScopes {
                 inputs,
                 disconnected,
                 delay,
+                false,
                 false,
                 hasNewSource,
                 Optional.of(QueueContent.Unit.ofExporter(after.settings(name.component()))));
@@ -299,6 +301,21 @@ final class ChangeScopes {
                         .anyMatch(path ->
                                 path.startsWith("::protocols")
                                         || path.endsWith("::listen_address"));
+    }
+
+    private boolean closesAddress(ComponentSignal receiver) {
+        Set<Value> kept = addresses(after.settings(receiver.component()));
+        return keys(receiver).stream()
+                .anyMatch(old -> !kept.containsAll(addresses(before.settings(old.component()))));
+    }
+
+    private static Set<Value> addresses(Value settings) {
+        return Topology.leaves(settings).entrySet().stream()
+                .filter(leaf ->
+                        leaf.getKey().endsWith("::endpoint")
+                                || leaf.getKey().endsWith("::listen_address"))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
     }
 
     /** The paths of a pipeline that the change touches. */

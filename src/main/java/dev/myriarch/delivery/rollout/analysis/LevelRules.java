@@ -175,7 +175,11 @@ record LevelRules(RoundInput round, ControlGroup control) {
                         .isEmpty();
     }
 
-    /** Where the fleet's sum cannot tell, only a listener that may be broken is asked about. */
+    /**
+     * Where the fleet's sum cannot tell, only a listener that may be broken is asked about. A load
+     * balancer also moves senders away from a closed port, so the sum does not excuse that: it
+     * would hold until the last host has the change.
+     */
     private Symptom listener(Observation seen, Endpoint endpoint, Graded graded) {
         Symptom symptom = volume(seen, endpoint, graded, false);
         Deviation own = graded.deviation();
@@ -187,7 +191,11 @@ record LevelRules(RoundInput round, ControlGroup control) {
             case UNKNOWN ->
                     mayBeBroken ? symptom : symptom.graded(Grade.UNCLEAR, "senders may have moved");
             case MOVED ->
-                    symptom.graded(Grade.ELSEWHERE, "the fleet's sum holds, so senders have moved");
+                    endpoint.closesAddress() && own.isFall()
+                            ? symptom
+                            : symptom.graded(
+                                    Grade.ELSEWHERE,
+                                    "the fleet's sum holds, so senders have moved");
         };
     }
 

@@ -152,6 +152,24 @@ final class JudgeTest {
     }
 
     @Test
+    void sendersThatMoveToOtherHostsDoNotExcuseAListenerThatClosedItsPort() {
+        previous =
+                PLAIN.replace("file_log: {}", "kafka: {endpoint: ':4317'}")
+                        .replace("file_log", "kafka");
+        IntFunction<FlowFigures> stop = report -> listening(report < 0 ? 100 : 0);
+        AgentSeries all = new AgentSeries(oldProcess(6, stop));
+        AgentSeries withChange = new AgentSeries(all.samples().subList(BASELINE, BASELINE + 6));
+        changed = List.of(new ControlGroup.Peer(all, withChange, false, List.of()));
+        unchanged = List.of(peer(6, report -> listening(report < 0 ? 100 : 200)));
+
+        next = previous.replace("4317", "4319");
+        assertThat(certain(judge(6, stop))).containsExactly("PAUSE vanished:receiver:kafka:logs");
+
+        next = previous.replace("':4317'", "':4317', include_metadata: true");
+        assertThat(certain(judge(6, stop))).isEmpty();
+    }
+
+    @Test
     void aFallStaysDuringAnOutageThatUnchangedAgentsHaveToo() {
         unchanged = List.of(peer(8, report -> report < 5 ? flow(100, 100, 0) : flow(100, 0, 100)));
 
