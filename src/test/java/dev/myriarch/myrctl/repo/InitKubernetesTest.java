@@ -123,6 +123,15 @@ final class InitKubernetesTest {
     }
 
     @Test
+    void sendersReconnectOftenEnoughToReachACanaryGateway() {
+        run("init --kubernetes");
+
+        assertThat(run("render gitops --sample kubernetes-gateway").out())
+                .containsPattern(
+                        ":4317\n +keepalive:\n +server_parameters:\n +max_connection_age: 10s\n");
+    }
+
+    @Test
     void aPodWinsOverTheLinuxFleetOfAnEarlierRelease() {
         run("init --kubernetes");
         CommandRun.object(
@@ -155,6 +164,29 @@ final class InitKubernetesTest {
                 .doesNotContain("root_path");
         assertThat(run("add kubelet --blueprint linux-host").out())
                 .contains("kubeletMetrics: {enabled: true}");
+    }
+
+    @Test
+    void addUsesAnOldComponentNameOnlyIfAnOldCollectorCanGetIt() throws IOException {
+        run("init --kubernetes");
+        run("init");
+        Path linux = folder.resolve("gitops/samples/agents/linux.yaml");
+        Files.writeString(
+                linux,
+                Files.readString(linux)
+                        .replaceAll("collectorVersion: .*", "collectorVersion: 0.149.0"));
+        String add = "add kubernetes-attributes --dry-run --blueprint ";
+
+        assertThat(run(add + "kubernetes-gateway").out()).contains(" k8s_attributes/");
+        assertThat(run(add + "linux-host").out()).contains(" k8sattributes/");
+
+        CommandRun.object(
+                folder,
+                "gitops/other.yaml",
+                "Fleet",
+                "without-sample",
+                "blueprint: kubernetes-gateway\nselector: {matchAttributes: {site.type: other}}");
+        assertThat(run(add + "kubernetes-gateway").out()).contains(" k8sattributes/");
     }
 
     private CommandRun run(String line) {
