@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 final class KubernetesOptions {
     private static final Pattern SERVER =
             Pattern.compile(
-                    "(https|wss)://((?:[\\w.-]+|\\[[0-9a-fA-F:.]+])(?::[0-9]{1,5})?(?:/[\\w.~-]+)*)/?");
+                    "(https|wss)://((?:[\\w.-]+|\\[[0-9a-fA-F:.]+])(?::[0-9]{1,5})?(?:/[\\w.~-]++)*+)/?");
     private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9][\\w.-]{0,62}");
     private static final int MAX_CA_BYTES = 256 * 1024;
 

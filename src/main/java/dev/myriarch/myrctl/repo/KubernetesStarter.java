@@ -123,7 +123,7 @@ final class KubernetesStarter {
             String text = template(ROOT + path);
             objects.put(
                     path,
-                    accepts("traces") ? text : text.replaceFirst(" {8}traces:\n( {10}.*\n)+", ""));
+                    accepts("traces") ? text : text.replaceFirst(" {8}traces:\n( {10}.*\n)++", ""));
         }
     }
 
