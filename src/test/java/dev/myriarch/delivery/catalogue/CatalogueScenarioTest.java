@@ -223,16 +223,19 @@ final class CatalogueScenarioTest {
     }
 
     @Test
-    void thePipelineTestsOfInitPassStrictly(@TempDir Path folder) {
+    void thePipelineTestsOfInitPassStrictly(@TempDir Path folder) throws Exception {
         Skip.unless(Supervisor.folder().isPresent(), CatalogueScenarioTest.class, NO_PEERS);
         String collector =
                 Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR).toString();
         CommandRun.in(folder, "init", "--kubernetes");
+        Files.copy(
+                Path.of("src/test/resources/kubernetes-instances.yaml"),
+                folder.resolve("gitops/samples/tests/instances.yaml"));
 
         CommandRun run =
                 CommandRun.in(folder, "test", "gitops", "--strict", "--collector", collector);
 
-        assertThat(run.transcript()).contains("exit code 0", "4 of 4");
+        assertThat(run.transcript()).contains("exit code 0", "5 of 5");
     }
 
     private static CatalogueHost host(String entry, Path folder) {

@@ -25,6 +25,17 @@ spec:
         check_interval: 1s
         # Of the container's memory limit.
         limit_percentage: 75
+      # Backends such as Prometheus identify an application by service.instance.id. Without one, the metrics
+      # of its pods would be one series.
+      transform/instance:
+        error_mode: ignore
+        metric_statements:
+          - context: resource
+            conditions:
+              - resource.attributes["service.instance.id"] == nil and resource.attributes["k8s.pod.name"] != nil and resource.attributes["service.name"] != nil
+            statements:
+              - set(resource.attributes["service.instance.id"], Concat([resource.attributes["k8s.namespace.name"], resource.attributes["k8s.pod.name"]], "."))
+              - set(resource.attributes["service.instance.id"], Concat([resource.attributes["service.instance.id"], resource.attributes["k8s.container.name"]], ".")) where resource.attributes["k8s.container.name"] != nil
     service:
       pipelines:
         traces:
@@ -33,7 +44,7 @@ spec:
           exporters: []
         metrics:
           receivers: [otlp]
-          processors: [memory_limiter, resource/cluster]
+          processors: [memory_limiter, resource/cluster, transform/instance]
           exporters: []
         logs:
           receivers: [otlp]
