@@ -2,6 +2,7 @@ package dev.myriarch.testing;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /**
  * A process that a test starts, with what it printed. Closing kills it and its children; {@link
@@ -146,6 +148,30 @@ public final class ProcessUnderTest implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Sends STOP and waits for its effect: on a busy machine, threads run on for a moment. */
+    public void suspend() {
+        signal("STOP");
+        Path threads = Path.of("/proc/" + process.pid() + "/task");
+        Await.present(
+                "all threads are stopped",
+                Duration.ofSeconds(30),
+                () ->
+                        Await.attempt(() -> !Files.isDirectory(threads) || areStopped(threads))
+                                .get()
+                                .filter(stopped -> stopped));
+    }
+
+    private static boolean areStopped(Path threads) throws IOException {
+        try (Stream<Path> listed = Files.list(threads)) {
+            for (Path thread : listed.toList()) {
+                if (!Files.readString(thread.resolve("status")).contains("State:\tT")) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     public int awaitExit(Duration limit) {

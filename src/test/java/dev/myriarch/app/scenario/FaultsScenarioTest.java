@@ -86,7 +86,7 @@ class FaultsScenarioTest {
                                                         row -> row.bigint("waiting"))
                                                 .orElse(0L)
                                         > 0);
-                stopped.process().signal("STOP");
+                stopped.process().suspend();
                 assertThat(gate.unlock(GATE)).isTrue();
             }
 

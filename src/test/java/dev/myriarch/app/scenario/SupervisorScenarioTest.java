@@ -199,7 +199,9 @@ class SupervisorScenarioTest {
         awaitAgent(
                 "duplicate",
                 "running under its new identity",
-                agent -> effective(agent).contains("instance_uid: " + id(copy)));
+                agent ->
+                        api().status("/agents/" + id(agent) + "/effective-config") == 200
+                                && effective(agent).contains("instance_uid: " + id(copy)));
         awaitEvent("original", "warning", "host duplicate claims the instance UID of original");
         Value after = awaitAgent("original", "still there", SupervisorScenarioTest::settled);
         assertThat(id(after)).isEqualTo(id(original));
