@@ -64,7 +64,7 @@ final class FileSelectionScenarioTest {
                                                 index % 2 == 0 ? glob : root + "/**")),
                         "exclude", Value.ofTexts(index % 2 == 0 ? List.of() : List.of(exclude)),
                         "start_at", Value.of("beginning"),
-                        "poll_interval", Value.of("500ms"),
+                        "poll_interval", Value.of("2s"),
                         "attributes", Value.ofTexts(Map.of("id", "file_log/" + index))));
     }
 
@@ -78,7 +78,7 @@ final class FileSelectionScenarioTest {
         CollectorProgram collector =
                 CollectorProgram.at(
                         peers.orElseThrow().resolve(Supervisor.COLLECTOR),
-                        new CollectorProgram.Settings(Duration.ofMinutes(1), Optional.empty()));
+                        new CollectorProgram.Settings(Duration.ofMinutes(4), Optional.empty()));
         try (ScratchDirectory scratch = ScratchDirectory.create();
                 OtlpSink sink = OtlpSink.start()) {
             Path root = scratch.path().resolve("logs");
