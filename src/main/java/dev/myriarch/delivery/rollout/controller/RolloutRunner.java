@@ -198,7 +198,7 @@ public final class RolloutRunner {
     }
 
     private Decision planOf(Snapshot current, Fleet fleet, FleetView view) {
-        // A running rollout ends by itself, and a paused one keeps its failure for the operator.
+        // A running rollout ends automatically; a paused one keeps its failure for the operator.
         boolean awaitsApproval =
                 view.live()
                         .filter(live ->
