@@ -102,6 +102,11 @@ public record FleetChange(
         return forward == 0;
     }
 
+    /** Whether it changes more than versions. */
+    public boolean changesConfiguration() {
+        return !isEmpty() && (settings.isEmpty() || settings.size() > versions.size());
+    }
+
     /** Whether it changes exactly the same settings back, and nothing else. */
     public boolean isInverseOf(FleetChange earlier) {
         return !isEmpty() && forward == earlier.backward;
@@ -133,6 +138,19 @@ public record FleetChange(
     public boolean touches(FleetChange other) {
         return !isEmpty()
                 && (other.settings.isEmpty() || shares(Setting::path, other, Setting::path));
+    }
+
+    /** Whether both may change a setting that is beyond the limit of one of them. */
+    public boolean mayShareUnlisted(FleetChange other) {
+        return mayOmitOneOf(other) || other.mayOmitOneOf(this);
+    }
+
+    private boolean mayOmitOneOf(FleetChange other) {
+        return settings.size() == MAX_SETTINGS
+                && other.settings.stream()
+                        .anyMatch(each ->
+                                each.program().isEmpty()
+                                        && each.path() >= settings.getLast().path());
     }
 
     /** The settings that the other change has too, or all if there are none. */

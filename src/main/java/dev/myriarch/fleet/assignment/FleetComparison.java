@@ -133,16 +133,35 @@ public final class FleetComparison {
             }
         } else {
             // An inserted element moves the others, which do not change by that.
-            Set<Value> old = new HashSet<>(before);
-            Set<Value> next = new HashSet<>(after);
-            Stream.concat(before.stream(), after.stream())
-                    .filter(each -> old.contains(each) != next.contains(each))
-                    .forEach(each ->
-                            settings.add(
-                                    presence(path + "::" + Json.write(each), old.contains(each))));
+            compareMembers(path, before, after, true, settings);
+            compareMembers(path, after, before, false, settings);
         }
         if (settings.size() == known) {
             settings.add(Setting.of(path, Json.write(from), Json.write(to)));
+        }
+    }
+
+    /**
+     * The elements that the other list lacks. They count by index too, so that a later edit of an
+     * inserted element replaces its value.
+     */
+    private static void compareMembers(
+            String path,
+            List<Value> own,
+            List<Value> other,
+            boolean isRemoved,
+            Set<Setting> settings) {
+        Set<Value> kept = new HashSet<>(other);
+        for (int index = 0; index < own.size(); index++) {
+            Value each = own.get(index);
+            if (!kept.contains(each)) {
+                settings.add(presence(path + "::" + Json.write(each), isRemoved));
+                compare(
+                        path + "::" + index,
+                        isRemoved ? each : Value.ofNull(),
+                        isRemoved ? Value.ofNull() : each,
+                        settings);
+            }
         }
     }
 

@@ -24,7 +24,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The column {@code fleet_promotions.state}. */
+/**
+ * The column {@code fleet_promotions.state}. A write compares the stored text with that of what it
+ * has read, so a further field must be absent at its default.
+ */
 final class PromotionCodec {
     private PromotionCodec() {}
 
@@ -32,28 +35,23 @@ final class PromotionCodec {
         return Json.write(
                 new Value.Mapping(
                         Map.of(
-                                "fleets", Value.ofTexts(promotion.after().fleets()),
-                                "soak", text(promotion.after().soak()),
+                                "fleets",
+                                Value.ofTexts(promotion.after().fleets()),
+                                "soak",
+                                text(promotion.after().soak()),
                                 "steps",
-                                        new Value.Sequence(
-                                                promotion.steps().stream()
-                                                        .map(PromotionCodec::step)
-                                                        .toList()),
+                                new Value.Sequence(
+                                        promotion.steps().stream()
+                                                .map(PromotionCodec::step)
+                                                .toList()),
                                 "conditions",
-                                        mapping(
-                                                promotion.conditions(),
-                                                each ->
-                                                        Value.ofTexts(
-                                                                Map.of(
-                                                                        "health",
-                                                                        each.health().name(),
-                                                                        "stop",
-                                                                        each.stop().name(),
-                                                                        "detail",
-                                                                        each.detail()))),
-                                "observedAt", text(promotion.observedAt()),
-                                "brought", Value.ofTexts(promotion.brought()),
-                                "evaluated", Value.of(promotion.isEvaluated()))));
+                                mapping(promotion.conditions(), PromotionCodec::condition),
+                                "observedAt",
+                                text(promotion.observedAt()),
+                                "brought",
+                                Value.ofTexts(promotion.brought()),
+                                "evaluated",
+                                Value.of(promotion.isEvaluated()))));
     }
 
     static Promotion read(String fleet, String json) {
@@ -68,10 +66,22 @@ final class PromotionCodec {
                                 new Upstream.Condition(
                                         Upstream.Health.valueOf(each.text("health")),
                                         Upstream.Stop.valueOf(each.text("stop")),
+                                        each.optionalText("stoppedAt").orElse(""),
                                         each.text("detail"))),
                 Instant.parse(stored.text("observedAt")),
                 stored.texts("brought"),
                 stored.flag("evaluated"));
+    }
+
+    private static Value condition(Upstream.Condition condition) {
+        Map<String, String> texts = new TreeMap<>();
+        texts.put("health", condition.health().name());
+        texts.put("stop", condition.stop().name());
+        texts.put("detail", condition.detail());
+        if (!condition.stoppedAt().isEmpty()) {
+            texts.put("stoppedAt", condition.stoppedAt());
+        }
+        return Value.ofTexts(texts);
     }
 
     private static Value step(Step step) {

@@ -159,10 +159,7 @@ final class CommitRules {
         int undone =
                 IntStream.range(0, steps.size())
                         .filter(index ->
-                                (isRevert && index == first)
-                                        || (steps.get(index).isPending()
-                                                && commit.own()
-                                                        .undoesPartOf(steps.get(index).own())))
+                                (isRevert && index == first) || undoes(commit, steps, index))
                         .findFirst()
                         .orElse(steps.size());
         steps.subList(undone, steps.size()).replaceAll(Step::replaced);
@@ -176,6 +173,17 @@ final class CommitRules {
                         isRevert ? Set.of() : needs,
                         Step.Progress.NEW));
         return promotion.with(steps);
+    }
+
+    /** Where the stored settings cannot show it, a change that has not soaked counts as undone. */
+    private static boolean undoes(Commit commit, List<Step> steps, int index) {
+        Step step = steps.get(index);
+        return step.isPending()
+                && (commit.own().undoesPartOf(step.own())
+                        || (commit.own().mayShareUnlisted(step.own())
+                                && step.needs().stream()
+                                        .map(name -> new UpstreamTrials(steps, name))
+                                        .anyMatch(trials -> !trials.hasSoakedSince(index))));
     }
 
     /** Notes the values that the upstream fleet loses before they have soaked. */

@@ -73,16 +73,14 @@ record Need(UpstreamTrials trials, int index, int tried, Optional<Setting> value
                 && !isEdited(own(index).sharedWith(trial().change()), last)) {
             return true;
         }
-        return value.filter(
-                        setting -> {
-                            int giver = giver(setting);
-                            return trials.isUndone(setting, giver)
-                                    || (trials.at(giver)
-                                                    .orElseThrow()
-                                                    .cutShort()
-                                                    .contains(setting.to())
-                                            && !follows(setting, giver));
-                        })
+        return value.filter(setting -> trials.isUndone(setting, giver(setting))).isPresent()
+                || isCutShort();
+    }
+
+    /** Whether the upstream fleet lost the value before the end of its soak. */
+    boolean isCutShort() {
+        return value.filter(setting ->
+                        trials.at(giver(setting)).orElseThrow().cutShort().contains(setting.to()))
                 .isPresent();
     }
 
@@ -91,19 +89,8 @@ record Need(UpstreamTrials trials, int index, int tried, Optional<Setting> value
         return trials.giver(setting, trials.steps().size() - 1);
     }
 
-    /**
-     * Whether the value came and went in commits for both fleets. Its soak then goes on under the
-     * next value, or frequent commits to one setting would starve the fleet.
-     */
-    private boolean follows(Setting setting, int giver) {
-        FleetChange next = own(trials.replacer(setting, giver));
-        return tried == index
-                && giver == index
-                && (own(index).touches(setting) ? next.touches(setting) : next.touches(own(index)));
-    }
-
     /** False once a later commit has given the fleet another value. */
-    private boolean appliesAt(int last) {
+    boolean appliesAt(int last) {
         if (value.isEmpty()) {
             return true;
         }

@@ -75,9 +75,10 @@ public record SoakSkips(PromotionStore store) {
                                     promotion.fleet(),
                                     ShortRevision.of(promotion.steps().getLast().revision())));
         }
-        if (found.getLast().progress().isReplaced()) {
+        if (Stages.of(promotion, found.getLast().revision()).orElseThrow().state()
+                == Stage.State.REPLACED) {
             throw rejected(
-                    "a later commit has undone a change of that revision; promote the later one");
+                    "a later commit has undone or changed a value of that revision; promote the later one");
         }
         return found.getLast();
     }

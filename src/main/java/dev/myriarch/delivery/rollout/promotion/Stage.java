@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a revision is on its way to a fleet.
@@ -21,9 +22,11 @@ public record Stage(
         List<Wait> waits,
         Optional<Instant> expectedAt,
         Optional<Instant> promotedAt,
-        Optional<Step.Skip> skip) {
+        Optional<Step.Skip> skip,
+        List<Remark> remarks) {
     public Stage {
         waits = List.copyOf(waits);
+        remarks = List.copyOf(remarks);
     }
 
     public enum State {
@@ -32,7 +35,7 @@ public record Stage(
         SOAKING,
         /** It stays where it is until an operator or a commit changes something. */
         HELD,
-        /** A later commit has undone or fixed it, so it is never promoted alone. */
+        /** A later commit has undone or fixed a change in it, so it is never promoted alone. */
         REPLACED;
 
         public String text() {
@@ -81,12 +84,31 @@ public record Stage(
         }
     }
 
-    /** The state and its reasons, for a user with this scope. */
+    /**
+     * What a user should know besides the state.
+     *
+     * @param detail only for users who may see the upstream fleet; may be empty
+     */
+    public record Remark(String upstream, String text, String detail) {
+        public String message(FleetScope scope) {
+            return text + (scope.sees(upstream) && !detail.isEmpty() ? ": " + detail : "");
+        }
+    }
+
+    /** The state, its reasons and the remarks, for a user with this scope. */
     public String message(FleetScope scope) {
+        return Stream.concat(
+                        Stream.of(reasons(scope)),
+                        remarks.stream().map(each -> each.message(scope)))
+                .collect(Collectors.joining("; "));
+    }
+
+    private String reasons(FleetScope scope) {
         return switch (state) {
             case PROMOTED ->
                     skip.isPresent() ? "promoted by an operator, without waiting" : "promoted";
-            case REPLACED -> "replaced by a later commit";
+            case REPLACED ->
+                    "replaced by a later commit, which undoes or changes a value in this revision; the other changes go with that commit";
             case WAITING, SOAKING, HELD ->
                     waits.isEmpty()
                             ? "about to be promoted"

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.delivery.rollout.promotion.Stage.Reason;
+import dev.myriarch.delivery.rollout.promotion.Stage.Remark;
 import dev.myriarch.delivery.rollout.promotion.Stage.Wait;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Explains a promotion by revision. Pure. */
 public final class Stages {
@@ -58,7 +60,7 @@ public final class Stages {
         boolean isTimed = waits.stream().allMatch(each -> each.until().isPresent());
         return new Stage(
                 step.revision(),
-                step.isPending() ? state(isReplaced, waits) : passed(step),
+                step.isPending() ? state(isReplaced, waits) : passed(promotion, index),
                 !step.own().isEmpty(),
                 waits,
                 waits.stream()
@@ -66,20 +68,47 @@ public final class Stages {
                         .max(Comparator.naturalOrder())
                         .filter(_ -> isTimed),
                 step.progress().promotedAt(),
-                step.progress().skip());
+                step.progress().skip(),
+                waits.stream()
+                        .flatMap(each -> restarts(promotion, index, each.upstream()).stream())
+                        .toList());
+    }
+
+    /** Explains why earlier commits wait for longer than their own soak. */
+    private static Optional<Remark> restarts(Promotion promotion, int last, String upstream) {
+        long count =
+                IntStream.range(promotion.promotedIndex() + 1, last)
+                        .filter(index ->
+                                lostValues(promotion, index, last)
+                                        .anyMatch(need -> need.upstream().equals(upstream)))
+                        .count();
+        String text =
+                count == 1
+                        ? "a value of an earlier commit was changed before the end of its soak in fleet %s, so the commits since then wait for the new value"
+                                .formatted(upstream)
+                        : "values of %d earlier commits were changed before the end of their soak in fleet %s; nothing after them is promoted until these settings stay the same for the whole soak, or an operator skips the wait"
+                                .formatted(count, upstream);
+        return Optional.of(new Remark(upstream, text, "")).filter(_ -> count > 0);
+    }
+
+    /** Those of a step that did not soak, and that a commit up to {@code last} has replaced. */
+    private static Stream<Need> lostValues(Promotion promotion, int index, int last) {
+        return Need.of(promotion, index).stream()
+                .filter(need -> need.isCutShort() && !need.appliesAt(last));
     }
 
     /** A change that was undone or fixed before its promotion has never reached the fleet. */
-    private static Stage.State passed(Step step) {
+    private static Stage.State passed(Promotion promotion, int index) {
+        Step step = promotion.steps().get(index);
         boolean isGone =
                 step.progress().isReplaced()
+                        || lostValues(promotion, index, promotion.promotedIndex())
+                                .findAny()
+                                .isPresent()
                         || (step.progress().skip().isEmpty()
                                 && step.needs().stream()
                                         .flatMap(name -> step.trial(name).stream())
-                                        .anyMatch(trial ->
-                                                trial.state() == Trial.State.FAILED
-                                                        || (trial.state() != Trial.State.SOAKED
-                                                                && !trial.cutShort().isEmpty())));
+                                        .anyMatch(trial -> trial.state() == Trial.State.FAILED));
         return isGone && step.progress().passage() == Step.Passage.CARRIED
                 ? Stage.State.REPLACED
                 : Stage.State.PROMOTED;
@@ -119,7 +148,10 @@ public final class Stages {
                         .map(Trial::soaked)
                         .findFirst();
         Upstream.Condition condition = promotion.condition(need.upstream());
-        Reason reason = reason(condition, soaked.isPresent());
+        Reason reason =
+                soaked.isEmpty() && isStopped(promotion, need, index)
+                        ? stopped(condition.stop())
+                        : reason(condition, soaked.isPresent());
         if (reason == Reason.ROLLING_OUT && need.trial().state() == Trial.State.UNTRIED) {
             return new Wait(
                     need.upstream(),
@@ -141,10 +173,28 @@ public final class Stages {
                 left.map(time -> promotion.observedAt().plus(isOver ? Duration.ZERO : time)));
     }
 
+    /**
+     * A stop says nothing about a later commit, which may be the fix: the upstream fleet starts it
+     * only after the promotion has been checked.
+     */
+    private static boolean isStopped(Promotion promotion, Need need, int index) {
+        Upstream.Condition condition = promotion.condition(need.upstream());
+        int judged = promotion.indexOf(condition.stoppedAt());
+        return switch (condition.stop()) {
+            case NONE -> false;
+            case VERSION_STOPPED -> !need.trial().versions().isEmpty();
+            case STOPPED, PINNED ->
+                    judged < 0
+                            || need.trials().from(judged + 1, index).stream()
+                                    .noneMatch(each -> each.change().changesConfiguration());
+        };
+    }
+
+    private static Reason stopped(Upstream.Stop stop) {
+        return stop == Upstream.Stop.PINNED ? Reason.REVERTED : Reason.FAILED;
+    }
+
     private static Reason reason(Upstream.Condition condition, boolean hasStarted) {
-        if (!hasStarted && condition.stop() != Upstream.Stop.NONE) {
-            return condition.stop() == Upstream.Stop.PINNED ? Reason.REVERTED : Reason.FAILED;
-        }
         return switch (condition.health()) {
             case FAILING -> Reason.FAILING;
             case NO_AGENTS -> Reason.NO_AGENTS;

@@ -46,16 +46,28 @@ public record Upstream(
     /** Why the fleet does not take what Git has. */
     public enum Stop {
         NONE,
-        /** Its last rollout was rolled back or aborted. */
+        /** Its last rollout of a configuration was rolled back or aborted. */
         STOPPED,
+        /** The same for a version that Git still has. */
+        VERSION_STOPPED,
         PINNED
     }
 
     /**
+     * @param stoppedAt the latest revision that the stop is known to concern; may be empty
      * @param detail for users who may see the fleet; may be empty
      */
-    public record Condition(Health health, Stop stop, String detail) {
-        static final Condition UNKNOWN = new Condition(Health.NO_EVIDENCE, Stop.NONE, "");
+    public record Condition(Health health, Stop stop, String stoppedAt, String detail) {
+        static final Condition UNKNOWN = of(Health.NO_EVIDENCE, "");
+
+        static Condition of(Health health, String detail) {
+            return new Condition(health, Stop.NONE, "", detail);
+        }
+
+        /** A remark about a clean fleet does not explain the stop. */
+        Condition stopped(Stop next, String revision) {
+            return new Condition(health, next, revision, health == Health.CLEAN ? "" : detail);
+        }
     }
 
     /**

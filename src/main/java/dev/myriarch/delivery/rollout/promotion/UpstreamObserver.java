@@ -19,7 +19,9 @@ import dev.myriarch.delivery.rollout.promotion.Upstream.Stop;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetChange.Program;
 import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.HostPackage;
 import java.time.Duration;
@@ -97,11 +99,10 @@ public record UpstreamObserver(
                 history.assigned(fleet)
                         .flatMap(source -> source.fleet().selfTelemetry())
                         .isPresent();
-        Stop stop = stop(revisions, fleet, rollouts);
         Condition condition =
                 failure(rollouts, analyzed, agents)
-                        .map(text -> new Condition(Health.FAILING, stop, text))
-                        .orElseGet(() -> evidence(agents, reports, analyzed, stop, now));
+                        .map(text -> Condition.of(Health.FAILING, text))
+                        .orElseGet(() -> evidence(agents, reports, analyzed, now));
         Optional<FleetRevisions.Entry> good = revisions.good();
         boolean isTried =
                 agents.inSync() > 0
@@ -113,7 +114,7 @@ public record UpstreamObserver(
         Map<Program, String> versions = versions(fleet, rollouts, agents);
         return new Observation(
                 new Upstream(
-                        condition,
+                        withStop(condition, history, fleet, rollouts),
                         good.map(FleetRevisions.Entry::revision),
                         isTried,
                         ran(fleet, rollouts),
@@ -206,30 +207,23 @@ public record UpstreamObserver(
     }
 
     private Condition evidence(
-            Agents agents, boolean reports, List<Rollout> analyzed, Stop stop, Instant now) {
+            Agents agents, boolean reports, List<Rollout> analyzed, Instant now) {
         if (agents.online() == 0) {
-            return new Condition(Health.NO_AGENTS, stop, "");
+            return Condition.of(Health.NO_AGENTS, "");
         }
         if (agents.working() == 0 || agents.unhealthy() > 0) {
-            return new Condition(
-                    Health.NO_EVIDENCE,
-                    stop,
-                    "its agents are not yet healthy with their configuration");
+            return Condition.of(
+                    Health.NO_EVIDENCE, "its agents are not yet healthy with their configuration");
         }
         if (reports && agents.reporting() == 0) {
-            return new Condition(
-                    Health.NO_EVIDENCE, stop, "none of its agents sends self-telemetry");
+            return Condition.of(Health.NO_EVIDENCE, "none of its agents sends self-telemetry");
         }
         if (!analyzed.stream().allMatch(each -> isAnalyzed(each, now))) {
-            return new Condition(
-                    Health.NO_EVIDENCE, stop, "the analysis of its data flow is overdue");
+            return Condition.of(Health.NO_EVIDENCE, "the analysis of its data flow is overdue");
         }
-        return new Condition(
+        return Condition.of(
                 Health.CLEAN,
-                stop,
-                reports || stop != Stop.NONE
-                        ? ""
-                        : "it has no selfTelemetry, so only its health is checked");
+                reports ? "" : "it has no selfTelemetry, so only its health is checked");
     }
 
     private boolean isAnalyzed(Rollout rollout, Instant now) {
@@ -241,24 +235,37 @@ public record UpstreamObserver(
         return now.isBefore(last.plus(interval.multipliedBy(3)).plus(ROUND_DELAY));
     }
 
-    private static Stop stop(FleetRevisions revisions, Fleet fleet, List<Rollout> rollouts) {
+    private static Condition withStop(
+            Condition condition, AssignmentHistory history, Fleet fleet, List<Rollout> rollouts) {
+        FleetRevisions revisions = history.of(fleet.name());
         if (revisions.pin().isPresent()) {
-            return Stop.PINNED;
+            return condition.stopped(
+                    Stop.PINNED, judged(revisions.pin().get(), history.evaluated()));
+        }
+        List<FleetRevisions.Entry> entries = revisions.entries();
+        if (!entries.isEmpty() && entries.getLast().state() == FleetRevisions.State.STOPPED) {
+            return condition.stopped(Stop.STOPPED, entries.getLast().revision());
         }
         boolean isStopped =
-                (!revisions.entries().isEmpty()
-                                && revisions.entries().getLast().state()
-                                        == FleetRevisions.State.STOPPED)
-                        || Stream.of(Program.values())
-                                .anyMatch(program ->
-                                        of(program, rollouts)
-                                                .findFirst()
-                                                .filter(each ->
-                                                        status(each).isStopped()
-                                                                && target(program, each)
-                                                                        .equals(program.in(fleet)))
-                                                .isPresent());
-        return isStopped ? Stop.STOPPED : Stop.NONE;
+                Stream.of(Program.values())
+                        .anyMatch(program ->
+                                of(program, rollouts)
+                                        .findFirst()
+                                        .filter(each ->
+                                                status(each).isStopped()
+                                                        && target(program, each)
+                                                                .equals(program.in(fleet)))
+                                        .isPresent());
+        return isStopped ? condition.stopped(Stop.VERSION_STOPPED, "") : condition;
+    }
+
+    /** The pin of a fleet with upstream fleets is judged against its promoted revision. */
+    private static String judged(Pin pin, Snapshot active) {
+        String checked = pin.reverted().checked();
+        if (checked.equals(active.revision())) {
+            return active.revisionOf(pin.fleet());
+        }
+        return active.promoted(pin.fleet()).isPresent() ? pin.revision() : checked;
     }
 
     /** What the last finished rollout has brought, or else the target if every host has it. */

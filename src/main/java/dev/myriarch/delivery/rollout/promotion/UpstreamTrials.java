@@ -29,6 +29,11 @@ record UpstreamTrials(List<Step> steps, String upstream) {
                 .toList();
     }
 
+    boolean hasSoakedSince(int index) {
+        return from(index, steps.size() - 1).stream()
+                .anyMatch(each -> each.state() == Trial.State.SOAKED);
+    }
+
     /** The latest one up to {@code last}; -1 for none. */
     int giver(Setting setting, int last) {
         int index = last;

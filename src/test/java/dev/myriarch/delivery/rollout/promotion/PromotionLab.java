@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.revert.FleetReverts;
 import dev.myriarch.delivery.revert.RevertPlan;
+import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -40,6 +44,9 @@ final class PromotionLab implements AutoCloseable {
     String other = "a";
     String policy = "";
     String inventory = "";
+
+    /** Further extensions, each after a comma. */
+    String extensions = "";
 
     /** Agents reject a configuration with this mark. */
     String rejected = "none";
@@ -99,8 +106,9 @@ final class PromotionLab implements AutoCloseable {
                                 "b",
                                 "parameters: [{name: own, type: string, default: a}]\nconfig:\n"
                                         + (TestRepository.MINIMAL_CONFIG
-                                                        + "extensions: {pprof/1: {save_to_file: <%s>}, pprof/2: {save_to_file: <%s>}, pprof/3: {save_to_file: \"<[[ .params.own ]]>\"}}\n"
-                                                                .formatted(shared, other))
+                                                        + "extensions: {pprof/1: {save_to_file: <%s>}, pprof/2: {save_to_file: <%s>}, pprof/3: {save_to_file: \"<[[ .params.own ]]>\"}%s}\n"
+                                                                .formatted(
+                                                                        shared, other, extensions))
                                                 .indent(2));
         for (var fleet : fleets.entrySet()) {
             repository =
@@ -130,7 +138,7 @@ final class PromotionLab implements AutoCloseable {
         settle();
     }
 
-    private void pass() {
+    void pass() {
         database.run();
         agents.replaceAll((number, had) -> {
             Optional<ConfigHash> desired = database.assignment(number).desired();
@@ -192,6 +200,19 @@ final class PromotionLab implements AutoCloseable {
                                         new Pin.Request("user:1", "bad", false, now))
                                 .holds())
                 .isTrue();
+        settle();
+    }
+
+    /** Aborts the only live rollout. */
+    void abort() {
+        database.replica()
+                .act(
+                        database.rollout().id(),
+                        new EngineEvent.Requested(
+                                OperatorAction.ABORT,
+                                new Person("user:1", Optional.empty()),
+                                "bad"),
+                        ActionPrecondition.NONE);
         settle();
     }
 

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agent 1 is in staging and agent 2 in production, which waits for a soak of three minutes. */
@@ -119,11 +120,64 @@ final class PromotionPgTest {
         lab.start();
         List<String> offered = new ArrayList<>();
         for (String mark : List.of("b", "c", "d", "e", "f")) {
-            lab.commit(mark);
+            lab.extensions += ", pprof/4%1$s: {save_to_file: <%1$s>}".formatted(mark);
+            lab.commit();
             lab.runFor(1);
-            offered.add(lab.offered(2).substring(0, 1));
+            offered.add(lab.offered(2).substring("a a a".length()).strip());
         }
-        assertThat(offered).containsExactly("a", "a", "b", "c", "d");
+        assertThat(offered).containsExactly("", "", "b", "b c", "b c d");
+    }
+
+    /** The fix is of a value, of an inserted element of a list, or removes an edited one. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "<old> | <bad> | <fixed>",
+                "[<old>] | [<old>, <bad>] | [<old>, <fixed>]",
+                "[<old>] | [<old>, {key: <bad>}] | [<old>, {key: <fixed>}]",
+                "[<fixed>, <old>] | [<fixed>, <bad>] | [<fixed>]"
+            })
+    void aValueThatIsFixedForwardDuringItsSoakNeverReachesProduction(
+            String old, String bad, String fixed) {
+        String extension = ", pprof/4: {save_to_file: %s}";
+        lab.extensions = extension.formatted(old);
+        lab.start();
+        String before = lab.offered(2);
+        lab.extensions = extension.formatted(bad);
+        String change = lab.commit();
+        lab.runFor(2);
+        lab.extensions = extension.formatted(fixed);
+        lab.commit();
+        lab.runFor(2);
+
+        assertThat(lab.offered(2)).isEqualTo(before);
+        assertThat(lab.stage(change)).isEqualTo("replaced");
+
+        lab.runFor(2);
+        assertThat(lab.offered(2)).contains("fixed").doesNotContain("bad");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theFixOfAChangeThatStagingRevertedOrAbortedIsNeverShownAsHeld(boolean isReverted) {
+        lab.policy = isReverted ? "" : APPROVAL;
+        lab.fleets.put("staging", "rollout: {configPolicy: special}");
+        lab.start();
+        String change = lab.commit("b");
+        if (isReverted) {
+            lab.revert("staging");
+        } else {
+            lab.abort();
+        }
+        assertThat(lab.stage(change)).isEqualTo(isReverted ? "held reverted" : "held failed");
+
+        lab.shared = "fixed";
+        String fix = lab.apply();
+        for (int pass = 0; pass < 5; pass++) {
+            lab.pass();
+            assertThat(lab.stage(fix)).as("pass %d", pass).doesNotContain("held");
+        }
     }
 
     @Test
@@ -534,7 +588,8 @@ final class PromotionPgTest {
         assertThatThrownBy(() -> skips.skip("production", "", skip))
                 .hasMessage("no revision is waiting for fleet production");
         String first = lab.commit("b");
-        String second = lab.commit("c");
+        lab.other = "x";
+        String second = lab.commit();
 
         assertThat(skips.skip("production", first, skip).state()).isEqualTo(Stage.State.SOAKING);
         lab.settle();

@@ -38,6 +38,7 @@ final class PromotionRulesTest {
                         now);
         int head;
         int completed;
+        int stoppedAt;
         Duration unjudged = Duration.ZERO;
         Upstream.Stop stop = Upstream.Stop.NONE;
         Map<Program, String> versions = Map.of();
@@ -73,7 +74,7 @@ final class PromotionRulesTest {
         Promotion decide() {
             Upstream staging =
                     new Upstream(
-                            new Upstream.Condition(health, stop, ""),
+                            new Upstream.Condition(health, stop, "" + stoppedAt, ""),
                             Optional.of("" + completed),
                             true,
                             Map.of(),
@@ -156,6 +157,65 @@ final class PromotionRulesTest {
         assertThat(run.stage(1).state()).isEqualTo(Stage.State.REPLACED);
         assertThat(run.minutes(7)).isZero();
         assertThat(run.minutes(1)).isEqualTo(3);
+    }
+
+    @Test
+    void aValueThatIsFixedForwardDuringItsSoakIsNeverPromoted() {
+        run.shared("w", 0, 1);
+        run.minutes(1);
+        run.shared("x", 0, 1);
+        run.minutes(1);
+        run.shared("y", 0, 1);
+        run.minutes(6);
+        run.shared("x", 1, 2);
+
+        assertThat(run.minutes(SOAK)).isEqualTo(1);
+        assertThat(run.stage(2).state()).isEqualTo(Stage.State.REPLACED);
+        assertThat(run.stage(4).message(FleetScope.EVERYTHING))
+                .contains("the commits since then wait for the new value");
+        assertThat(run.minutes(1)).isEqualTo(4);
+        assertThat(Stream.of(2, 3).map(each -> run.stage(each).state()))
+                .containsExactly(Stage.State.REPLACED, Stage.State.PROMOTED);
+    }
+
+    @Test
+    void aSettingThatChangesMoreOftenThanTheSoakHoldsTheFleetAndTheStageSaysSo() {
+        for (int value = 0; value < 5; value++) {
+            run.shared("x", value, value + 1);
+            assertThat(run.minutes(SOAK - 1)).isZero();
+        }
+        assertThat(run.stage(5).message(FleetScope.EVERYTHING))
+                .contains("values of 4 earlier commits", "stay the same for the whole soak");
+        assertThat(run.minutes(2)).isEqualTo(5);
+    }
+
+    @Test
+    void aFixOfAnySettingOfALargeCommitReplacesIt() {
+        Set<Setting> settings = new HashSet<>();
+        IntStream.range(0, 300).forEach(each -> settings.add(Setting.of("s" + each, "0", "1")));
+        FleetChange large = FleetChange.of(settings, Map.of());
+        for (int fixed = 0; fixed < 20; fixed++) {
+            Run each = new Run();
+            each.commit(large, large);
+            each.completed = each.head;
+            each.minutes(5);
+            each.shared("s" + fixed, 1, 2);
+
+            assertThat(each.minutes(SOAK)).as("setting %d", fixed).isZero();
+            assertThat(each.minutes(1)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aStoppedVersionDoesNotHoldALaterChangeOfTheConfiguration() {
+        stagingUpgrades(1, 2, false);
+        run.stop = Upstream.Stop.VERSION_STOPPED;
+        run.commit(change("x", 0, 1), change("x", 0, 1));
+        run.commit(version(1, 2), FleetChange.NONE);
+        run.minutes(1);
+
+        assertThat(run.stage(2).state()).isEqualTo(Stage.State.WAITING);
+        assertThat(run.stage(3).state()).isEqualTo(Stage.State.HELD);
     }
 
     @Test
@@ -331,8 +391,6 @@ final class PromotionRulesTest {
             // A value is a number that only one path ever has. 0 is the first value of all.
             Map<Integer, Integer> minutesRun = new HashMap<>();
             Map<Integer, Integer> firstRun = new HashMap<>();
-            // Production is to move on from these too, so their soak goes on under the next value.
-            Set<Integer> followed = new HashSet<>();
             Set<Integer> undone = new HashSet<>();
             Set<Integer> proven = new HashSet<>(Set.of(0));
             int fresh = 0;
@@ -359,11 +417,6 @@ final class PromotionRulesTest {
                             default -> {}
                         }
                         int value = theirs.getOrDefault(path, 0);
-                        if (value != had
-                                && !ours.getOrDefault(path, 0)
-                                        .equals(production.getLast().get(path))) {
-                            followed.add(had);
-                        }
                         if (value < had
                                 && staging.stream()
                                         .takeWhile(all -> all.getOrDefault(path, 0) != had)
@@ -387,6 +440,7 @@ final class PromotionRulesTest {
                 } else if (random.nextInt(40) == 0 && each.completed > 0) {
                     Map<String, Integer> left = staging.get(each.completed--);
                     each.stop = Upstream.Stop.PINNED;
+                    each.stoppedAt = each.head;
                     Stream.of("x", "y")
                             .map(left::get)
                             .filter(value ->
@@ -412,7 +466,7 @@ final class PromotionRulesTest {
                         assertThat(undone).as(what).doesNotContain(value);
                         assertThat(minutesRun.getOrDefault(value, 0))
                                 .as(what)
-                                .isGreaterThanOrEqualTo(followed.contains(value) ? 1 : SOAK);
+                                .isGreaterThanOrEqualTo(SOAK);
                         assertThat(minute - firstRun.getOrDefault(value, 0))
                                 .as(what)
                                 .isGreaterThanOrEqualTo(SOAK);
