@@ -31,10 +31,13 @@ final class OpampClient implements AutoCloseable {
     /** An offer has some ten kilobytes. */
     private static final int MAX_MESSAGE = 1 << 20;
 
+    /** In a reconnect storm, the server delays a TLS handshake for up to 40 seconds. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(45);
+
     /** The server answers heartbeats; only one that is silent is asked whether it is there. */
     private static final WebSocketClientOptions OPTIONS =
             new WebSocketClientOptions(
-                    Duration.ofSeconds(30),
+                    HANDSHAKE_TIMEOUT,
                     new WebSocketOptions(
                             MAX_MESSAGE,
                             Duration.ofSeconds(75),

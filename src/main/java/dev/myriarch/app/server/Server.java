@@ -91,7 +91,7 @@ public final class Server {
                         clients,
                         readOnly.readOnly(),
                         lifecycle);
-        tls.ifPresent(identity -> identity.throttleHandshakesWhile(opamp.server()::isOverloaded));
+        listener.paceNewAgents(opamp.server().capacity());
         ArtifactCapability artifacts = new ArtifactCapability(settings, core, lifecycle);
         InstallCapability install =
                 new InstallCapability(

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.opamp.throttle.Backpressure;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.lib.base.FailureLimiter;
 import dev.myriarch.lib.base.TokenBucket;
+import dev.myriarch.lib.http.net.AdmissionCapacity;
 import dev.myriarch.lib.http.net.ClientKey;
 import dev.myriarch.lib.http.net.RateLimiter;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
@@ -26,12 +27,16 @@ import java.util.function.Supplier;
 
 /**
  * Decides which connections are accepted. Refusing the handshake is the only brake that clients
- * respect: a client that is accepted and then closed reconnects at once. Thread-safe.
+ * respect: a client that is accepted and then closed reconnects at once. With TLS, new agents wait
+ * in the {@code HandshakeQueue} until this class has the capacity for them. Thread-safe.
  */
-final class Admission {
+final class Admission implements AdmissionCapacity {
     private static final Duration AFTER_SHUTDOWN = Duration.ofSeconds(10);
     private static final Duration AFTER_RATE = Duration.ofSeconds(5);
     private static final Duration AFTER_FULL = Duration.ofSeconds(30);
+
+    /** A shorter wait for a handshake makes no agent late. */
+    private static final Duration NOTABLE_WAIT = Duration.ofSeconds(1);
 
     private static final Logger LOG = System.getLogger("dev.myriarch.opamp");
 
@@ -124,6 +129,34 @@ final class Admission {
     /** When the replica last delayed an authenticated agent: its connection, or its reports. */
     Instant lastDelay() {
         return backpressure.delaysReports() ? clock.instant() : lastDelay;
+    }
+
+    /**
+     * An authenticated agent reports the wait in front of its handshake. Waiting connections alone
+     * are no evidence, or anybody could extend the timeouts of rollouts.
+     */
+    void waitedForHandshake(Duration wait) {
+        if (wait.compareTo(NOTABLE_WAIT) > 0) {
+            lastDelay = clock.instant();
+        }
+    }
+
+    /** Shrinks as reports queue up, so that an agent is rarely rejected after its handshake. */
+    @Override
+    public int total() {
+        Instant now = clock.instant();
+        int headroom = silent.areTooMany(now) ? 0 : backpressure.headroom();
+        lock.lock();
+        try {
+            return Math.min(replica.available(now), Math.max(headroom, whileBehind.available(now)));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public int forClient(String clientKey) {
+        return perClient.available(clientKey);
     }
 
     /**

@@ -114,6 +114,9 @@ final class OpampEndpoint implements HttpHandler {
                             AgentAuthentication.Accepted credential,
                             Admission.Ticket ticket,
                             Optional<Instant> certificateUntil) -> {
+                ServerExchange.of(exchange)
+                        .map(ServerExchange::handshakeDelay)
+                        .ifPresent(admission::waitedForHandshake);
                 Peer peer =
                         new Peer(credential, client.getHostAddress(), transport, certificateUntil);
                 switch (transport) {

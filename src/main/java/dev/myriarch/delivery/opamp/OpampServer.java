@@ -16,6 +16,7 @@ import dev.myriarch.delivery.opamp.wire.Peer;
 import dev.myriarch.delivery.opamp.wire.ServerMessages;
 import dev.myriarch.fleet.agent.AgentEventType;
 import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.lib.http.net.AdmissionCapacity;
 import dev.myriarch.lib.http.server.ExchangeMemory;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.ServerToAgent;
@@ -115,9 +116,9 @@ public final class OpampServer implements AutoCloseable {
         return admission.lastDelay();
     }
 
-    /** Whether so many reports are queued that most new agents are rejected. */
-    public boolean isOverloaded() {
-        return manager.backpressure().isOverloaded();
+    /** How many new agents would be admitted now. */
+    public AdmissionCapacity capacity() {
+        return admission;
     }
 
     /** Writes when agents were heard last, and forgets agents that stopped polling. */

@@ -75,14 +75,28 @@ final class SilentConnections {
         }
     }
 
+    /** Whether newcomers have to wait for them, whatever their token. */
+    boolean areTooMany(Instant now) {
+        lock.lock();
+        try {
+            expire(now);
+            return withinShares > most;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void expire(Instant now) {
+        while (!oldestFirst.isEmpty() && now.isAfter(oldestFirst.firstEntry().getValue().until())) {
+            remove(oldestFirst.firstEntry().getKey());
+        }
+    }
+
     /** Whether a newcomer with this token has to wait for them. */
     boolean areTooManyFor(Optional<UUID> token, Instant now) {
         lock.lock();
         try {
-            while (!oldestFirst.isEmpty()
-                    && now.isAfter(oldestFirst.firstEntry().getValue().until())) {
-                remove(oldestFirst.firstEntry().getKey());
-            }
+            expire(now);
             return withinShares + Math.max(0, byToken.getOrDefault(token, 0L) - share) > most;
         } finally {
             lock.unlock();

@@ -42,6 +42,12 @@ public final class TokenBucket {
         level = Math.min(burst, level + 1);
     }
 
+    /** How many could be taken now. */
+    public int available(Instant now) {
+        fill(now);
+        return (int) level;
+    }
+
     public boolean isFull(Instant now) {
         fill(now);
         return level >= burst;

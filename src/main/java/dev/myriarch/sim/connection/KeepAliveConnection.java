@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeepAliveConnection implements AutoCloseable {
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 10_000;
 
     private final SSLContext tls;
     private final int timeoutMillis;
@@ -120,8 +121,12 @@ public final class KeepAliveConnection implements AutoCloseable {
                 (SSLSocket) tls.getSocketFactory().createSocket(socket, host, port, true);
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        // ALPN and timeout as in Go's HTTP client, which polls and self-telemetry use.
+        parameters.setApplicationProtocols(new String[] {"http/1.1"});
         secure.setSSLParameters(parameters);
+        secure.setSoTimeout(Math.min(timeoutMillis, HANDSHAKE_TIMEOUT_MILLIS));
         secure.startHandshake();
+        secure.setSoTimeout(timeoutMillis);
         // Another agent could not resume this session.
         secure.getSession().invalidate();
         return secure;

@@ -20,10 +20,13 @@ import javax.net.ssl.SSLContext;
 final class WebSocketDialer implements SimConnection.Dialer {
     private static final int LARGEST_MESSAGE = 64 << 20;
 
+    /** A supervisor's. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(45);
+
     /** Heartbeats of the agents show that the server is there, so the client sends no pings. */
     private static final WebSocketClientOptions OPTIONS =
             new WebSocketClientOptions(
-                    Duration.ofSeconds(30),
+                    HANDSHAKE_TIMEOUT,
                     new WebSocketOptions(
                             LARGEST_MESSAGE,
                             Duration.ZERO,

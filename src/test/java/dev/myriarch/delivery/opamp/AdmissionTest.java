@@ -155,6 +155,42 @@ class AdmissionTest {
     }
 
     @Test
+    void theCapacityIsWhatWouldBeAdmittedAndBadCredentialsUseNone() {
+        Admission admission = admission(100, 5, 3, 0);
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        answer = new AgentAuthentication.Refused();
+        assertThat(ask(admission)).isInstanceOf(Verdict.Refused.class);
+
+        assertThat(admission.total()).isEqualTo(9);
+        assertThat(admission.forClient("192.0.2.1")).isEqualTo(4);
+        assertThat(admission.forClient("192.0.2.2")).isEqualTo(6);
+    }
+
+    @Test
+    void theCapacityShrinksBeforeAgentsAreRejectedAsBusy() {
+        Admission admission = admission(1_000, 200, 1_000, 0);
+        IntStream.range(0, 350).forEach(_ -> backpressure.begin(0));
+        assertThat(admission.total()).isEqualTo(50);
+
+        IntStream.range(0, 200).forEach(_ -> backpressure.begin(0));
+        for (int left = 4; left > 0; left--) {
+            assertThat(admission.total()).isEqualTo(left);
+            assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        }
+        assertThat(admission.total()).isZero();
+    }
+
+    @Test
+    void onlyALongWaitForTheHandshakeCountsAsADelay() {
+        Admission admission = admission(100, 5, 3, 0);
+        admission.waitedForHandshake(Duration.ofMillis(200));
+        assertThat(admission.lastDelay()).isBefore(clock.instant());
+
+        admission.waitedForHandshake(Duration.ofSeconds(2));
+        assertThat(admission.lastDelay()).isEqualTo(clock.instant());
+    }
+
+    @Test
     void firstMessagesThatAreStillToComeCountAsWorkForAWhile() {
         Admission admission = admission(1_000, 10, 1_000, 0);
         for (int attempt = 0; attempt < 40; attempt++) {

@@ -83,6 +83,11 @@ public final class Backpressure {
         return delaysReports() || (open.get() > MAX_CONCURRENT && openBytes.get() > MAX_BYTES);
     }
 
+    /** How many new agents could report now, leaving a margin below the overload threshold. */
+    public int headroom() {
+        return Math.max(0, OVERLOAD_THRESHOLD - MAX_CONCURRENT - open.get());
+    }
+
     public boolean isOverloaded() {
         return open.get() > OVERLOAD_THRESHOLD;
     }

@@ -5,8 +5,8 @@ import dev.myriarch.lib.http.protocol.ClientResponseHead;
 import dev.myriarch.lib.http.protocol.InputBuffer;
 import dev.myriarch.lib.http.protocol.RequestText;
 import dev.myriarch.lib.http.tls.TlsVersion;
+import dev.myriarch.lib.http.transport.HandshakeQueue;
 import dev.myriarch.lib.http.transport.SocketTransport;
-import dev.myriarch.lib.http.transport.TlsHandshakeLimiter;
 import dev.myriarch.lib.http.transport.TlsTransport;
 import dev.myriarch.lib.http.transport.Transport;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class Dialer {
 
     private final SSLContext tls;
     private final Optional<URI> proxy;
-    private final TlsHandshakeLimiter handshakeLimiter = new TlsHandshakeLimiter();
+    private final HandshakeQueue handshakes = new HandshakeQueue();
 
     /**
      * @param proxy http address
@@ -58,7 +58,7 @@ final class Dialer {
                         ? tunnel(proxy.get(), uri, port, deadline)
                         : socket(bare, port, deadline);
         SocketTransport raw = new SocketTransport(socket, SEND_BUFFER);
-        return secure ? new TlsTransport(raw, () -> engine(bare, port), handshakeLimiter) : raw;
+        return secure ? new TlsTransport(raw, () -> engine(bare, port), handshakes) : raw;
     }
 
     private static String bareHost(URI uri) {
@@ -137,7 +137,7 @@ final class Dialer {
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        parameters.setApplicationProtocols(new String[] {"http/1.1"});
+        // No ALPN, like a supervisor: the server then delays the handshake instead of sending 429.
         parameters.setProtocols(TlsVersion.V1_2.protocols());
         engine.setSSLParameters(parameters);
         return engine;

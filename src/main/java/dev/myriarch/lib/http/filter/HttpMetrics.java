@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -104,6 +105,25 @@ public final class HttpMetrics {
                 "myriarch_http_failed_handshakes_total",
                 "Connections that ended before TLS was established, except rejected ones.",
                 ServerStats::failedHandshakes);
+        registry.computed(
+                "myriarch_http_handshakes_waiting",
+                MetricType.GAUGE,
+                "Connections that wait for their TLS handshake: priority for the CPU, new_agent also"
+                        + " for the admission rate.",
+                List.of("listener", "class"),
+                this::waitingHandshakes);
+    }
+
+    private Map<List<String>, Double> waitingHandshakes() {
+        Map<List<String>, Double> values = new HashMap<>();
+        listeners.forEach((listener, server) ->
+                server.stats()
+                        .waitingHandshakes()
+                        .forEach((kind, count) ->
+                                values.put(
+                                        List.of(listener, kind.name().toLowerCase(Locale.ROOT)),
+                                        (double) count)));
+        return values;
     }
 
     private Map<List<String>, Double> arrivals() {

@@ -50,13 +50,29 @@ public final class RateLimiter {
         Instant now = clock.instant();
         lock.lock();
         try {
-            String slot = buckets.containsKey(key) || makeRoom(now) ? key : OVERFLOW;
             return buckets.computeIfAbsent(
-                            slot, _ -> new TokenBucket(rate.perSecond(), rate.burst(), now))
+                            slot(key, now),
+                            _ -> new TokenBucket(rate.perSecond(), rate.burst(), now))
                     .tryTake(now);
         } finally {
             lock.unlock();
         }
+    }
+
+    /** How many tokens {@code key} could take now. */
+    public int available(String key) {
+        Instant now = clock.instant();
+        lock.lock();
+        try {
+            TokenBucket bucket = buckets.get(slot(key, now));
+            return bucket == null ? (int) rate.burst() : bucket.available(now);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private String slot(String key, Instant now) {
+        return buckets.containsKey(key) || makeRoom(now) ? key : OVERFLOW;
     }
 
     private boolean makeRoom(Instant now) {

@@ -55,8 +55,12 @@ final class Acceptor {
             int sendBuffer = runtime.limits().connections().sendBufferBytes();
             HttpConnection connection =
                     new HttpConnection(runtime.over(new SocketTransport(socket, sendBuffer)));
-            if (!runtime.connectionLimiter().enter(connection)
-                    || !runtime.connections().add(connection)) {
+            boolean hasSlot =
+                    runtime.tls().isPresent()
+                            ? runtime.connectionLimiter()
+                                    .enterPending(connection, runtime.connections())
+                            : runtime.connectionLimiter().enter(connection);
+            if (!hasSlot || !runtime.connections().add(connection)) {
                 runtime.connectionLimiter().leave(connection);
                 runtime.counters().refused.increment();
                 connection.transport().close();

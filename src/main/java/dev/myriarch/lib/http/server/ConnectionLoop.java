@@ -10,8 +10,9 @@ import dev.myriarch.lib.http.protocol.RequestBody;
 import dev.myriarch.lib.http.protocol.RequestFailure;
 import dev.myriarch.lib.http.protocol.RequestHead;
 import dev.myriarch.lib.http.protocol.ResponseHead;
+import dev.myriarch.lib.http.transport.HandshakeQueue;
 import dev.myriarch.lib.http.transport.HttpConnection;
-import dev.myriarch.lib.http.transport.TlsHandshakeLimiter;
+import dev.myriarch.lib.http.transport.TlsTransport;
 import dev.myriarch.lib.http.transport.UpgradeHandler;
 import dev.myriarch.lib.http.transport.UpgradedBytes;
 import dev.myriarch.lib.http.transport.UpgradedConnectionDriver;
@@ -33,6 +34,9 @@ final class ConnectionLoop implements Runnable {
     private final PeerMemory.Hold memory;
     private final HeadBytes headBytes;
     private boolean handedOver;
+
+    /** Present from the TLS handshake until the first response. */
+    private Optional<HandshakeQueue.Turn> turn = Optional.empty();
 
     /** What becomes of the connection after a request. */
     private enum Next {
@@ -61,6 +65,7 @@ final class ConnectionLoop implements Runnable {
         } catch (RuntimeException bug) {
             LOG.log(System.Logger.Level.ERROR, "serving a connection failed", bug);
         } finally {
+            endTurn();
             memory.close();
             if (!handedOver) {
                 connection.close();
@@ -70,32 +75,16 @@ final class ConnectionLoop implements Runnable {
     }
 
     private boolean opened() {
-        if (runtime.tls().isEmpty()) {
+        if (!(connection.transport() instanceof TlsTransport tls)) {
             return true;
         }
-        // As if idle: whoever stops the server does not wait for a handshake.
-        connection.idle(true);
-        if (runtime.connections().stopping()) {
-            runtime.counters().failedHandshakes.increment();
-            return false;
-        }
-        try {
-            connection.open(runtime.tls().get().handshakeLimit());
-            return !runtime.connections().stopping();
-        } catch (TlsHandshakeLimiter.BusyException busy) {
-            runtime.counters().refused.increment();
-            return false;
-        } catch (IOException failure) {
-            runtime.counters().failedHandshakes.increment();
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "TLS handshake with {0} failed: {1}",
-                    connection.transport().remoteAddress(),
-                    failure.getMessage());
-            return false;
-        } finally {
-            connection.idle(false);
-        }
+        turn = runtime.opening().open(connection, tls, runtime);
+        return turn.isPresent();
+    }
+
+    private void endTurn() {
+        turn.ifPresent(HandshakeQueue.Turn::close);
+        turn = Optional.empty();
     }
 
     private void serve() throws IOException {
@@ -187,7 +176,9 @@ final class ConnectionLoop implements Runnable {
                         runtime.memory(), memory, headBytes.count(), connection::markKnown);
         ServerExchange exchange =
                 new ServerExchange(head, context, connection, input, runtime, held);
+        turn.ifPresent(first -> exchange.handshakeDelay(first.delay()));
         runHandler(exchange, context);
+        endTurn();
         if (exchange.upgrade().isPresent()) {
             connection.sendGathered();
             handOver(exchange.upgrade().get());

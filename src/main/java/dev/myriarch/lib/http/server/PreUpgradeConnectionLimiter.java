@@ -2,8 +2,10 @@ package dev.myriarch.lib.http.server;
 
 import dev.myriarch.lib.http.net.ClientKey;
 import dev.myriarch.lib.http.protocol.HttpLimits;
+import dev.myriarch.lib.http.transport.ConnectionRegistry;
 import dev.myriarch.lib.http.transport.HttpConnection;
 import dev.myriarch.lib.http.transport.HttpConnection.Worth;
+import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,14 +15,17 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
  * Limits the connections that are not upgraded, in total and per client. Every agent starts as such
  * a connection, so idle peers must not hold all the slots. At a limit it closes connections on
- * which the server waits for the peer: anonymous ones first, and of those the oldest. Thread-safe;
- * only the accepting thread calls {@link #enter}.
+ * which the server waits for the peer: anonymous ones first, and of those the oldest.
+ *
+ * <p>With TLS, a connection is among the {@link PendingHandshakes} first, and takes its slot when
+ * its handshake starts. Thread-safe; one thread at a time calls {@link #enter} or {@link #start}.
  */
 final class PreUpgradeConnectionLimiter {
     /** Of the slots, so many are made free at once, because looking for them takes time. */
@@ -48,6 +53,10 @@ final class PreUpgradeConnectionLimiter {
     private final Semaphore reservedSlots;
     private final Set<HttpConnection> polling = ConcurrentHashMap.newKeySet();
     private final IntSupplier freeUpgradeSlots;
+    private final PendingHandshakes pending = new PendingHandshakes();
+
+    /** Nano time of the last search that found no slot for a handshake. */
+    private long foundFullAt = System.nanoTime() - PAUSE;
 
     /**
      * @param freeUpgradeSlots how many more connections could be upgraded
@@ -63,28 +72,87 @@ final class PreUpgradeConnectionLimiter {
         return displaced.sum();
     }
 
-    /** False when there is no slot; the caller closes the connection. */
+    boolean isProxy(InetAddress address) {
+        return limits.proxies().stream().anyMatch(proxy -> proxy.contains(address));
+    }
+
+    /** Without TLS. False when there is no slot; the caller closes the connection. */
     boolean enter(HttpConnection connection) {
-        var address = connection.transport().remoteAddress().getAddress();
-        String client = ClientKey.of(address);
-        boolean shared = limits.proxies().stream().anyMatch(proxy -> proxy.contains(address));
-        if (!shared
-                && perClient.getOrDefault(client, 0) >= limits.maxPerClient()
-                && makeRoom(limits.maxPerClient(), client::equals) == 0) {
+        if (!clientHasRoom(connection)
+                || !await(() ->
+                        present.size() < limits.max() || makeRoom(limits.max(), _ -> true) > 0)) {
             return false;
         }
-        if (!awaitRoom()) {
-            return false;
-        }
-        present.put(connection, client);
-        perClient.merge(client, 1, Integer::sum);
+        add(connection);
         return true;
     }
 
+    /**
+     * With TLS. As many may be pending as there are slots here and for polls, which the heap
+     * limits. They hold no slot against others, because they are closed when the listener is full.
+     *
+     * @return false when there is no room; the caller closes the connection
+     */
+    boolean enterPending(HttpConnection connection, ConnectionRegistry all) {
+        boolean hasRoom =
+                await(() -> {
+                    if (pending.size() >= limits.max() + limits.polling()) {
+                        closePending();
+                    } else if (all.isFull()) {
+                        int _ = makeRoom();
+                    }
+                    // A closed connection stays in the registry until its thread ends.
+                    return pending.size() < limits.max() + limits.polling() && !all.isFull();
+                });
+        if (hasRoom) {
+            pending.add(connection, client(connection));
+        }
+        return hasRoom;
+    }
+
+    /** Gives a pending connection its slot; false when it has to wait for one. Does not block. */
+    boolean start(HttpConnection connection) {
+        if (present.size() >= limits.max()) {
+            // Every waiting client asks, and a search takes time.
+            if (System.nanoTime() - foundFullAt < PAUSE) {
+                return false;
+            }
+            if (makeRoom(limits.max(), _ -> true) == 0) {
+                foundFullAt = System.nanoTime();
+                return false;
+            }
+        }
+        if (!clientHasRoom(connection)) {
+            return false;
+        }
+        if (pending.remove(connection)) {
+            connection.renew();
+            add(connection);
+        }
+        return true;
+    }
+
+    private static String client(HttpConnection connection) {
+        return ClientKey.of(connection.transport().remoteAddress().getAddress());
+    }
+
+    private boolean clientHasRoom(HttpConnection connection) {
+        String client = client(connection);
+        return isProxy(connection.transport().remoteAddress().getAddress())
+                || perClient.getOrDefault(client, 0) < limits.maxPerClient()
+                || makeRoom(limits.maxPerClient(), client::equals) > 0;
+    }
+
+    private void add(HttpConnection connection) {
+        String client = client(connection);
+        perClient.merge(client, 1, Integer::sum);
+        present.put(connection, client);
+    }
+
     /** Meanwhile further newcomers wait in the queue of the listening socket. */
-    private boolean awaitRoom() {
+    private boolean await(BooleanSupplier room) {
         long start = System.nanoTime();
-        while (present.size() >= limits.max() && makeRoom() == 0) {
+        while (!room.getAsBoolean()) {
             if (System.nanoTime() - start > MAX_WAIT) {
                 return false;
             }
@@ -131,6 +199,7 @@ final class PreUpgradeConnectionLimiter {
 
     /** It was upgraded or closed. */
     void leave(HttpConnection connection) {
+        pending.remove(connection);
         polling.remove(connection);
         if (reserved.remove(connection)) {
             reservedSlots.release();
@@ -141,9 +210,23 @@ final class PreUpgradeConnectionLimiter {
         }
     }
 
-    /** Closes some, because slots or descriptors are used up; returns how many. */
+    /** Closes some, because connections or descriptors are used up; returns how many. */
     int makeRoom() {
-        return makeRoom(limits.max(), _ -> true);
+        int closed = closePending();
+        return closed > 0 ? closed : makeRoom(limits.max(), _ -> true);
+    }
+
+    private int closePending() {
+        int closed = 0;
+        for (HttpConnection connection : pending.firstToClose(1 + pending.size() / PART, MIN_AGE)) {
+            // Its handshake may have started meanwhile.
+            if (pending.remove(connection)) {
+                displaced.increment();
+                connection.abort();
+                closed++;
+            }
+        }
+        return closed;
     }
 
     private int makeRoom(int slots, Predicate<String> clients) {

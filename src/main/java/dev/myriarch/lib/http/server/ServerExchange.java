@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,7 @@ public final class ServerExchange extends HttpExchange {
     private OutputStream outputStream;
     private int responseCode = -1;
     private boolean closeAfter;
+    private Duration handshakeDelay = Duration.ZERO;
     private boolean abandoned;
     private Optional<UpgradeHandler> upgrade = Optional.empty();
 
@@ -122,6 +124,15 @@ public final class ServerExchange extends HttpExchange {
         if (!runtime.connectionLimiter().holdForPolls(connection)) {
             closeAfter = true;
         }
+    }
+
+    /** See {@code HandshakeQueue.Turn#delay}; zero after the first request of a connection. */
+    public Duration handshakeDelay() {
+        return handshakeDelay;
+    }
+
+    void handshakeDelay(Duration delay) {
+        handshakeDelay = delay;
     }
 
     /** True when the handler closed the exchange without an answer. */

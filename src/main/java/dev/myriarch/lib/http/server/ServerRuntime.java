@@ -13,6 +13,7 @@ import java.util.Optional;
  * What all connections of a server share.
  *
  * @param tls empty for a plain listener
+ * @param opening used only with {@code tls}
  * @param loops of upgraded connections
  * @param fallback for requests that no context takes
  * @param memory of all peers, those of other listeners among them
@@ -24,6 +25,7 @@ record ServerRuntime(
         ServerCounters counters,
         HttpDate date,
         Optional<TlsIdentity> tls,
+        TlsOpening opening,
         EventLoops loops,
         ServerContext fallback,
         PreUpgradeConnectionLimiter connectionLimiter,

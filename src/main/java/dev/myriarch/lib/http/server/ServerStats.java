@@ -1,5 +1,6 @@
 package dev.myriarch.lib.http.server;
 
+import dev.myriarch.lib.http.transport.HandshakeQueue;
 import java.util.Map;
 
 /**
@@ -8,7 +9,7 @@ import java.util.Map;
  * @param openConnections now, upgraded ones included
  * @param upgradedConnections now
  * @param accepted connections since the start
- * @param refused connections closed because too many were open or waiting for TLS
+ * @param refused connections closed because too many were open, or that waited too long for TLS
  * @param displaced connections that were closed to make room for others
  * @param requests request heads that were accepted
  * @param badRequests requests that were refused by the server itself
@@ -17,6 +18,7 @@ import java.util.Map;
  *     with all of it
  * @param threadArrivals times that it was left to a virtual thread
  * @param refusedByStatus the {@code badRequests} by the status of the answer
+ * @param waitingHandshakes connections in the {@link HandshakeQueue} now
  */
 public record ServerStats(
         int openConnections,
@@ -29,7 +31,8 @@ public record ServerStats(
         long failedHandshakes,
         long loopArrivals,
         long threadArrivals,
-        Map<Integer, Long> refusedByStatus) {
+        Map<Integer, Long> refusedByStatus,
+        Map<HandshakeQueue.Kind, Integer> waitingHandshakes) {
     public ServerStats {
         refusedByStatus = Map.copyOf(refusedByStatus);
     }

@@ -3,6 +3,7 @@ package dev.myriarch.lib.http.server;
 import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.myriarch.lib.http.net.AdmissionCapacity;
 import dev.myriarch.lib.http.net.PeerMemory;
 import dev.myriarch.lib.http.protocol.HttpDate;
 import dev.myriarch.lib.http.protocol.HttpLimits;
@@ -75,6 +76,7 @@ public final class ThreadHttpServer extends HttpServer {
                         new ServerCounters(),
                         new HttpDate(clock),
                         tls,
+                        new TlsOpening(),
                         new EventLoops("http-loop", LOOPS),
                         new ServerContext(this, "/", FallbackResponses::answer),
                         new PreUpgradeConnectionLimiter(
@@ -248,6 +250,15 @@ public final class ThreadHttpServer extends HttpServer {
         }
     }
 
+    /**
+     * Lets new agents wait before their TLS handshake until they would be admitted. For the one
+     * listener that agents use; without TLS a rejection is cheap, and this does nothing.
+     */
+    public void paceNewAgents(AdmissionCapacity capacity) {
+        runtime.tls().ifPresent(identity -> identity.queue().paceBy(capacity));
+        runtime.opening().servesAgents();
+    }
+
     /** Whether it has stopped accepting connections. */
     public boolean isStopping() {
         return runtime.connections().stopping();
@@ -272,7 +283,8 @@ public final class ThreadHttpServer extends HttpServer {
                 counters.failedHandshakes.sum(),
                 counters.arrivals.onLoop().sum(),
                 counters.arrivals.onThread().sum(),
-                counters.refusedRequests());
+                counters.refusedRequests(),
+                runtime.opening().waiting());
     }
 
     /** Not supported: the thread of a connection is part of the design. */

@@ -6,7 +6,7 @@ import dev.myriarch.lib.http.tls.PemFile;
 import dev.myriarch.lib.http.tls.TlsContexts;
 import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.lib.http.tls.TlsSettings;
-import dev.myriarch.lib.http.transport.TlsHandshakeLimiter;
+import dev.myriarch.lib.http.transport.HandshakeQueue;
 import dev.myriarch.lib.http.transport.TlsTransport;
 import dev.myriarch.lib.http.transport.Transport;
 import java.security.MessageDigest;
@@ -18,7 +18,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -34,7 +33,7 @@ public final class TlsIdentity {
 
     private final TlsSettings settings;
     private final InstantSource clock;
-    private final TlsHandshakeLimiter handshakeLimiter;
+    private final HandshakeQueue queue;
     private final AtomicReference<Instant> lastCheck;
     private volatile Loaded current;
     // Fingerprint, or message, of what was refused last, which is logged once.
@@ -44,9 +43,8 @@ public final class TlsIdentity {
 
     private record Loaded(String fingerprint, SSLContext context, Instant expiresAt) {}
 
-    public TlsIdentity(
-            TlsSettings settings, InstantSource clock, TlsHandshakeLimiter handshakeLimiter) {
-        this.handshakeLimiter = handshakeLimiter;
+    public TlsIdentity(TlsSettings settings, InstantSource clock, HandshakeQueue queue) {
+        this.queue = queue;
         this.settings = settings;
         this.clock = clock;
         lastCheck = new AtomicReference<>(clock.instant());
@@ -59,7 +57,7 @@ public final class TlsIdentity {
      * @throws TlsFileException when one cannot be used
      */
     public static TlsIdentity load(TlsSettings settings, InstantSource clock) {
-        return new TlsIdentity(settings, clock, new TlsHandshakeLimiter());
+        return new TlsIdentity(settings, clock, new HandshakeQueue());
     }
 
     /** When the certificate in use expires. Reads no file. */
@@ -67,14 +65,14 @@ public final class TlsIdentity {
         return current.expiresAt();
     }
 
-    /** See {@link TlsHandshakeLimiter#throttleWhile}. */
-    public void throttleHandshakesWhile(BooleanSupplier overloaded) {
-        handshakeLimiter.throttleWhile(overloaded);
+    /** Shared by all listeners with this identity. */
+    HandshakeQueue queue() {
+        return queue;
     }
 
     /** TLS over an accepted connection. */
     Transport over(Transport raw) {
-        return new TlsTransport(raw, this::engine, handshakeLimiter);
+        return new TlsTransport(raw, this::engine, queue);
     }
 
     Duration handshakeLimit() {

@@ -61,6 +61,10 @@ public final class ConnectionRegistry {
         return count.get();
     }
 
+    public boolean isFull() {
+        return count.get() >= max;
+    }
+
     /** A live view. */
     public Set<HttpConnection> open() {
         return open;

@@ -130,6 +130,25 @@ public final class SocketTransport implements Transport {
         }
     }
 
+    /**
+     * Whether a peer that waits for a response has closed the connection. For the thread that
+     * reads, before the connection joins an event loop.
+     */
+    boolean hasEnded() {
+        if (hasArrived()) {
+            return false;
+        }
+        try {
+            channel.configureBlocking(false);
+            // A byte that has arrived since cannot be put back, so its sender has to try again.
+            boolean ended = channel.read(ByteBuffer.allocate(1)) != 0;
+            channel.configureBlocking(true);
+            return ended;
+        } catch (IOException reset) {
+            return true;
+        }
+    }
+
     @Override
     public int readNow(ByteBuffer target, LoopBuffers buffers) throws IOException {
         return channel.read(target);

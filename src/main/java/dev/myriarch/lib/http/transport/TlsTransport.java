@@ -1,6 +1,5 @@
 package dev.myriarch.lib.http.transport;
 
-import dev.myriarch.lib.http.net.ClientKey;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,7 +9,6 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -35,12 +33,14 @@ public final class TlsTransport implements Transport {
 
     private final Transport raw;
     private final Supplier<SSLEngine> engines;
-    private final TlsHandshakeLimiter handshakeLimiter;
+    private final HandshakeQueue queue;
     private final ReentrantLock writeLock = new ReentrantLock();
     private final TlsInput input;
     private final TlsLoop loop;
     private @Nullable volatile SSLEngine opened;
-    private boolean begun;
+    private volatile HandshakeQueue.@Nullable Turn turn;
+    // Of the thread that opens the connection.
+    private boolean holdsPermit;
     private boolean goodbyeSaid;
     private volatile boolean woken;
     // The reader is writing, an alert or an answer to the peer's change of keys.
@@ -49,37 +49,76 @@ public final class TlsTransport implements Transport {
     /**
      * @param engines asked once, by the thread that opens the connection
      */
-    public TlsTransport(
-            Transport raw, Supplier<SSLEngine> engines, TlsHandshakeLimiter handshakeLimiter) {
+    public TlsTransport(Transport raw, Supplier<SSLEngine> engines, HandshakeQueue queue) {
         this.raw = raw;
         this.engines = engines;
-        this.handshakeLimiter = handshakeLimiter;
-        input = new TlsInput(raw);
+        this.queue = queue;
+        input =
+                new TlsInput((target, offset, length) -> {
+                    releasePermit();
+                    return raw.read(target, offset, length);
+                });
         loop = new TlsLoop(raw, input, writeLock);
+    }
+
+    /**
+     * On a server, before {@link #open}: waits for the ClientHello, and keeps it for the handshake.
+     *
+     * @return whether it names no application protocol
+     */
+    public boolean readHello() throws IOException {
+        byte[] hello = ClientHello.read(raw);
+        input.keep(ByteBuffer.wrap(hello));
+        return ClientHello.lacksAlpn(hello);
+    }
+
+    /**
+     * Waits for the permit of the first step. After true, the caller must call {@link #open}.
+     *
+     * @return false when the connection was woken or killed, or the peer has given up
+     */
+    public boolean await(HandshakeQueue.Turn next) {
+        turn = next;
+        if (woken) {
+            next.cancel();
+        }
+        boolean waits = !next.permit().isDone();
+        holdsPermit = next.permit().join();
+        turn = null;
+        if (waits && holdsPermit && peerHasLeft()) {
+            releasePermit();
+        }
+        return holdsPermit;
+    }
+
+    private boolean peerHasLeft() {
+        return raw instanceof SocketTransport socket && socket.hasEnded();
+    }
+
+    private void releasePermit() {
+        if (holdsPermit) {
+            holdsPermit = false;
+            queue.release();
+        }
     }
 
     @Override
     public void open() throws IOException {
-        // Before anything is spent on an engine.
-        if (!handshakeLimiter.hasRoomFor(client())) {
-            throw new TlsHandshakeLimiter.BusyException();
-        }
-        SSLEngine engine = engines.get();
-        // By a client's first step at the gate, the server has done its part already.
-        begun = engine.getUseClientMode();
-        opened = engine;
         try {
-            engine.beginHandshake();
-            handshake(engine);
-            input.release();
-        } catch (SSLException failure) {
-            sendAlert(engine);
-            throw failure;
+            SSLEngine engine = engines.get();
+            opened = engine;
+            try {
+                engine.beginHandshake();
+                handshake(engine);
+                input.release();
+            } catch (SSLException failure) {
+                releasePermit();
+                sendAlert(engine);
+                throw failure;
+            }
+        } finally {
+            releasePermit();
         }
-    }
-
-    private String client() {
-        return ClientKey.of(raw.remoteAddress().getAddress());
     }
 
     private void handshake(SSLEngine engine) throws IOException {
@@ -99,14 +138,12 @@ public final class TlsTransport implements Transport {
         for (Runnable task = engine.getDelegatedTask();
                 task != null;
                 task = engine.getDelegatedTask()) {
-            if (!(begun ? handshakeLimiter.proceed() : handshakeLimiter.begin(client())).join()) {
-                throw new TlsHandshakeLimiter.BusyException();
+            holdsPermit = holdsPermit || queue.proceed().join();
+            // A connection may time out or be displaced while it waits.
+            if (!woken) {
+                task.run();
             }
-            try {
-                runStep(task);
-            } finally {
-                handshakeLimiter.leave();
-            }
+            releasePermit();
             if (woken) {
                 throw new EOFException("the handshake took too long");
             }
@@ -114,24 +151,8 @@ public final class TlsTransport implements Transport {
         return engine.getHandshakeStatus();
     }
 
-    /** Skips the step of a connection that timed out or was displaced while it waited. */
-    private void runStep(Runnable step) {
-        if (woken) {
-            return;
-        }
-        if (begun) {
-            step.run();
-            return;
-        }
-        begun = true;
-        long pause = handshakeLimiter.pause().toNanos();
-        if (pause > 0) {
-            LockSupport.parkNanos(this, pause);
-        }
-        handshakeLimiter.runFirstStep(step);
-    }
-
     private HandshakeStatus wrapOne(SSLEngine engine) throws IOException {
+        releasePermit();
         writeLock.lock();
         try {
             return wrap(engine, NOTHING, packet(engine)).getHandshakeStatus();
@@ -141,6 +162,7 @@ public final class TlsTransport implements Transport {
     }
 
     private HandshakeStatus unwrapOne(SSLEngine engine) throws IOException {
+        releasePermit();
         SSLEngineResult result = input.unwrap(engine, NOTHING.duplicate());
         return switch (result.getStatus()) {
             case OK -> result.getHandshakeStatus();
@@ -344,7 +366,7 @@ public final class TlsTransport implements Transport {
 
     @Override
     public void wake() {
-        woken = true;
+        markWoken();
         raw.wake();
         if (readerWrites) {
             raw.kill();
@@ -353,8 +375,16 @@ public final class TlsTransport implements Transport {
 
     @Override
     public void kill() {
-        woken = true;
+        markWoken();
         raw.kill();
+    }
+
+    private void markWoken() {
+        woken = true;
+        HandshakeQueue.Turn awaited = turn;
+        if (awaited != null) {
+            awaited.cancel();
+        }
     }
 
     /** Says good-bye unless another thread is stuck in a write; the caller sets a deadline. */

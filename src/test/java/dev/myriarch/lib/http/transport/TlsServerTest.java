@@ -32,16 +32,15 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -121,9 +120,7 @@ class TlsServerTest {
         ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
         client.wrap(ByteBuffer.allocate(0), hello);
         SSLEngine engine = TlsFiles.identity(files.settings()).engine();
-        AtomicInteger clockReads = new AtomicInteger();
-        TlsHandshakeLimiter handshakeLimiter =
-                new TlsHandshakeLimiter(0, clockReads::incrementAndGet);
+        HandshakeQueue queue = new HandshakeQueue(0, () -> 0, _ -> {});
         try (ServerSocketChannel listener =
                         ServerSocketChannel.open()
                                 .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -131,65 +128,23 @@ class TlsServerTest {
             peer.write(hello.flip());
             Transport tls =
                     new TlsTransport(
-                            new SocketTransport(listener.accept(), 4096),
-                            () -> engine,
-                            handshakeLimiter);
+                            new SocketTransport(listener.accept(), 4096), () -> engine, queue);
             FutureTask<Boolean> opening =
                     new FutureTask<>(() -> {
                         tls.open();
                         return true;
                     });
             Thread.startVirtualThread(opening);
-            Await.until("it waits at the gate", WAIT, () -> clockReads.get() > 0);
+            Await.until(
+                    "it needs a permit",
+                    WAIT,
+                    () -> engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_TASK);
 
             tls.kill();
-            handshakeLimiter.leave();
+            queue.release();
 
             assertThatThrownBy(opening::get).hasCauseInstanceOf(IOException.class);
             assertThat(engine.getHandshakeSession()).isNull();
-        }
-    }
-
-    @Test
-    void aHandshakeThatFindsTheLineFullIsRefusedBeforeItsFirstByte() throws Exception {
-        TlsFiles files = TlsFiles.in(folder);
-        TlsHandshakeLimiter handshakeLimiter = new TlsHandshakeLimiter(1, () -> 0);
-        for (int i = 0; i <= TlsHandshakeLimiter.MAX_WAITING; i++) {
-            var _ = handshakeLimiter.begin("127.0.0.1");
-        }
-        TlsIdentity identity =
-                new TlsIdentity(files.settings(), InstantSource.system(), handshakeLimiter);
-        try (TestServer server =
-                        TestServer.start(HttpLimits.defaults(), identity, TlsServerTest::echo);
-                HttpClient client = http(files.client());
-                Socket refused = server.connect()) {
-            assertThat(refused.getInputStream().read()).isEqualTo(-1);
-            assertThat(server.http().stats().refused()).isEqualTo(1);
-
-            for (int i = 0; i <= TlsHandshakeLimiter.MAX_WAITING; i++) {
-                handshakeLimiter.leave();
-            }
-            assertThat(get(client, server).statusCode()).isEqualTo(200);
-        }
-    }
-
-    @Test
-    void anOverloadedServerDelaysAHandshakeAndCompletesIt() throws Exception {
-        TlsFiles files = TlsFiles.in(folder);
-        AtomicLong clock = new AtomicLong();
-        TlsHandshakeLimiter handshakeLimiter = new TlsHandshakeLimiter(1, clock::get);
-        handshakeLimiter.runFirstStep(() -> clock.addAndGet(Duration.ofSeconds(1).toNanos()));
-        TlsIdentity identity =
-                new TlsIdentity(files.settings(), InstantSource.system(), handshakeLimiter);
-        AtomicInteger pauses = new AtomicInteger();
-        identity.throttleHandshakesWhile(() -> pauses.incrementAndGet() > 0);
-        try (TestServer server =
-                        TestServer.start(HttpLimits.defaults(), identity, TlsServerTest::echo);
-                HttpClient client = http(files.client())) {
-            assertThat(get(client, server).statusCode()).isEqualTo(200);
-            assertThat(get(client, server).statusCode()).isEqualTo(200);
-
-            assertThat(pauses).as("only the first step of a connection waits").hasValue(1);
         }
     }
 

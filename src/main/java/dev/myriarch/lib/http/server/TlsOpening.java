@@ -1,0 +1,96 @@
+package dev.myriarch.lib.http.server;
+
+import dev.myriarch.lib.http.net.ClientKey;
+import dev.myriarch.lib.http.transport.HandshakeQueue;
+import dev.myriarch.lib.http.transport.HandshakeQueue.Kind;
+import dev.myriarch.lib.http.transport.HttpConnection;
+import dev.myriarch.lib.http.transport.TlsTransport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Takes the connections of a TLS listener from their ClientHello through the {@link HandshakeQueue}
+ * to the end of their handshake. Thread-safe.
+ */
+final class TlsOpening {
+    private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
+
+    /** A supervisor gives up after 45 seconds, which include its handshake and its upgrade. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(40);
+
+    private final Map<Kind, Integer> waiting =
+            new ConcurrentHashMap<>(Map.of(Kind.PRIORITY, 0, Kind.NEW_AGENT, 0));
+    private volatile boolean servesAgents;
+
+    void servesAgents() {
+        servesAgents = true;
+    }
+
+    Map<Kind, Integer> waiting() {
+        return Map.copyOf(waiting);
+    }
+
+    /** Empty when the connection is over. The caller closes the turn after the first response. */
+    Optional<HandshakeQueue.Turn> open(
+            HttpConnection connection, TlsTransport tls, ServerRuntime runtime) {
+        TlsIdentity identity = runtime.tls().orElseThrow();
+        PreUpgradeConnectionLimiter slots = runtime.connectionLimiter();
+        Optional<HandshakeQueue.Turn> turn = Optional.empty();
+        boolean opened = false;
+        // As if idle: whoever stops the server does not wait for a handshake.
+        connection.idle(true);
+        try {
+            if (runtime.connections().stopping()) {
+                throw new IOException("the server is stopping");
+            }
+            connection.readDeadline(identity.handshakeLimit());
+            InetAddress address = tls.remoteAddress().getAddress();
+            Kind kind = kind(tls.readHello(), slots.isProxy(address));
+            connection.readDeadline(MAX_WAIT);
+            var client =
+                    new HandshakeQueue.Client(ClientKey.of(address), tls.localAddress().getPort());
+            turn = Optional.of(identity.queue().join(client, kind, () -> slots.start(connection)));
+            if (await(tls, turn.get(), kind)) {
+                connection.open(identity.handshakeLimit());
+                opened = !runtime.connections().stopping();
+            } else if (!connection.broken()) {
+                // A broken one was displaced, and is counted as that.
+                runtime.counters().refused.increment();
+            }
+        } catch (IOException failure) {
+            runtime.counters().failedHandshakes.increment();
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "TLS handshake with {0} failed: {1}",
+                    tls.remoteAddress(),
+                    failure.getMessage());
+        } finally {
+            connection.idle(false);
+            if (!opened) {
+                turn.ifPresent(HandshakeQueue.Turn::close);
+            }
+        }
+        return opened ? turn : Optional.empty();
+    }
+
+    /**
+     * The WebSocket clients of agents send no ALPN; browsers, probes and self-telemetry do. A proxy
+     * that terminates TLS sends the same hello for all of them.
+     */
+    private Kind kind(boolean lacksAlpn, boolean isProxy) {
+        return servesAgents && lacksAlpn && !isProxy ? Kind.NEW_AGENT : Kind.PRIORITY;
+    }
+
+    private boolean await(TlsTransport tls, HandshakeQueue.Turn turn, Kind kind) {
+        waiting.merge(kind, 1, Integer::sum);
+        try {
+            return tls.await(turn);
+        } finally {
+            waiting.merge(kind, -1, Integer::sum);
+        }
+    }
+}

@@ -1,0 +1,279 @@
+package dev.myriarch.lib.http.transport;
+
+import dev.myriarch.lib.http.net.AdmissionCapacity;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which TLS handshake gets the CPU next (ADR 0026). There is a permit for each core, which
+ * covers computation and never I/O. Handshakes in progress come first. Then the two {@link Kind}s
+ * alternate, so that neither can starve the other, and within a kind the clients take turns.
+ *
+ * <p>Of one client, the newest connection starts first. The last agent of a storm is admitted no
+ * later for that, and a probe that arrives during the storm does not wait behind all of them.
+ *
+ * <p>The listener limits how many connections wait and for how long, and cancels their turns.
+ * Thread-safe.
+ */
+public final class HandshakeQueue {
+    /**
+     * New agents between the start of their handshake and their first response. Below the slots of
+     * one address, so that users behind the same load balancer find one.
+     */
+    static final int MAX_STARTED = 200;
+
+    /** A peer that stalls its handshake keeps new agents waiting for this long at most. */
+    static final Duration STARTED_FOR = Duration.ofSeconds(2);
+
+    /** Capacity and slots return without an event, so what lacked them is tried again. */
+    private static final Duration RETRY = Duration.ofMillis(10);
+
+    /** What a connection waits for. */
+    public enum Kind {
+        /** The CPU only. */
+        PRIORITY,
+        /** Also the {@link AdmissionCapacity}. */
+        NEW_AGENT
+    }
+
+    /**
+     * @param key see {@code ClientKey}
+     * @param port of the listener, so that one address has a turn on each listener
+     */
+    public record Client(String key, int port) {}
+
+    private final LongSupplier nanoTime;
+    private final Executor retries;
+    private final Deque<CompletableFuture<Boolean>> inProgress = new ArrayDeque<>();
+    private final Line priority = new Line();
+    private final Line newAgents = new Line();
+
+    /** New agents that will use capacity and have not yet, the oldest first. */
+    private final SequencedSet<Turn> started = new LinkedHashSet<>();
+
+    private final Map<String, Integer> startedByClient = new HashMap<>();
+    private @Nullable AdmissionCapacity capacity;
+    private int free;
+    private boolean priorityIsNext = true;
+    private boolean retryIsScheduled;
+
+    /** With a permit for each core. */
+    public HandshakeQueue() {
+        this(
+                Runtime.getRuntime().availableProcessors(),
+                System::nanoTime,
+                CompletableFuture.delayedExecutor(
+                        RETRY.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread));
+    }
+
+    /**
+     * @param retries runs a task after a short delay
+     */
+    HandshakeQueue(int permits, LongSupplier nanoTime, Executor retries) {
+        this.free = permits;
+        this.nanoTime = nanoTime;
+        this.retries = retries;
+    }
+
+    /** The waiting connections of one kind. A client is in one of the maps, and never empty. */
+    private static final class Line {
+        /** In the order of their turns; a client's connections in the order of arrival. */
+        private final SequencedMap<Client, SequencedSet<Turn>> ready = new LinkedHashMap<>();
+
+        /** Clients that lacked capacity or a slot, until the next retry. */
+        private final SequencedMap<Client, SequencedSet<Turn>> paused = new LinkedHashMap<>();
+
+        private SequencedMap<Client, SequencedSet<Turn>> holding(Client client) {
+            return paused.containsKey(client) ? paused : ready;
+        }
+
+        private void add(Turn turn) {
+            holding(turn.client).computeIfAbsent(turn.client, _ -> new LinkedHashSet<>()).add(turn);
+        }
+
+        private void remove(Turn turn) {
+            holding(turn.client)
+                    .computeIfPresent(
+                            turn.client,
+                            (_, turns) -> turns.remove(turn) && turns.isEmpty() ? null : turns);
+        }
+    }
+
+    /** One connection, from its ClientHello until its first response. */
+    public final class Turn implements AutoCloseable {
+        private final Client client;
+        private final Kind kind;
+        private final BooleanSupplier takeSlot;
+        private final long joinedAt = nanoTime.getAsLong();
+        private final CompletableFuture<Boolean> permit = new CompletableFuture<>();
+        private long startedAt;
+        private volatile Duration delay = Duration.ZERO;
+
+        private Turn(Client client, Kind kind, BooleanSupplier takeSlot) {
+            this.client = client;
+            this.kind = kind;
+            this.takeSlot = takeSlot;
+        }
+
+        /** True with a permit, to be {@linkplain #release released}; false once cancelled. */
+        CompletableFuture<Boolean> permit() {
+            return permit;
+        }
+
+        /** Ends the wait, if it is not over. Takes no lock. */
+        void cancel() {
+            permit.complete(false);
+        }
+
+        /** How long the oldest connection of its client had waited when this one started. */
+        public Duration delay() {
+            return delay;
+        }
+
+        /** The connection has its first response, or has ended. */
+        @Override
+        public void close() {
+            cancel();
+            synchronized (HandshakeQueue.this) {
+                line(kind).remove(this);
+                forget(this);
+                dispatch();
+            }
+        }
+    }
+
+    /**
+     * @param takeSlot called just before the handshake starts; while it is false, the client waits
+     */
+    public synchronized Turn join(Client client, Kind kind, BooleanSupplier takeSlot) {
+        Turn turn = new Turn(client, kind, takeSlot);
+        line(kind).add(turn);
+        dispatch();
+        return turn;
+    }
+
+    /** Without it, new agents are limited by {@link #MAX_STARTED} alone. */
+    public synchronized void paceBy(AdmissionCapacity admission) {
+        capacity = admission;
+    }
+
+    /** Requests a permit for a step of a handshake in progress, to be released. */
+    synchronized CompletableFuture<Boolean> proceed() {
+        CompletableFuture<Boolean> permit = new CompletableFuture<>();
+        inProgress.addLast(permit);
+        dispatch();
+        return permit;
+    }
+
+    synchronized void release() {
+        free++;
+        dispatch();
+    }
+
+    private Line line(Kind kind) {
+        return kind == Kind.PRIORITY ? priority : newAgents;
+    }
+
+    private void dispatch() {
+        while (free > 0 && grantNext()) {
+            free--;
+        }
+        boolean lacksRoom = !priority.paused.isEmpty() || !newAgents.paused.isEmpty();
+        if (!retryIsScheduled && (lacksRoom || !newAgents.ready.isEmpty())) {
+            retryIsScheduled = true;
+            retries.execute(this::retry);
+        }
+    }
+
+    private synchronized void retry() {
+        retryIsScheduled = false;
+        for (Line line : new Line[] {priority, newAgents}) {
+            line.ready.putAll(line.paused);
+            line.paused.clear();
+        }
+        dispatch();
+    }
+
+    private boolean grantNext() {
+        if (!inProgress.isEmpty()) {
+            return inProgress.removeFirst().complete(true);
+        }
+        return priorityIsNext
+                ? startNext(priority) || startNewAgent()
+                : startNewAgent() || startNext(priority);
+    }
+
+    private boolean startNewAgent() {
+        long now = nanoTime.getAsLong();
+        while (!started.isEmpty() && now - started.getFirst().startedAt > STARTED_FOR.toNanos()) {
+            forget(started.getFirst());
+        }
+        return !newAgents.ready.isEmpty()
+                && started.size() < MAX_STARTED
+                && (capacity == null || started.size() < capacity.total())
+                && startNext(newAgents);
+    }
+
+    private boolean startNext(Line line) {
+        while (!line.ready.isEmpty()) {
+            Map.Entry<Client, SequencedSet<Turn>> next = line.ready.pollFirstEntry();
+            SequencedSet<Turn> turns = next.getValue();
+            Turn newest = turns.getLast();
+            if (!newest.permit.isDone() && !hasRoom(newest)) {
+                line.paused.put(next.getKey(), turns);
+                continue;
+            }
+            newest.delay = Duration.ofNanos(nanoTime.getAsLong() - turns.getFirst().joinedAt);
+            turns.removeLast();
+            if (!turns.isEmpty()) {
+                line.ready.put(next.getKey(), turns);
+            }
+            if (start(newest)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasRoom(Turn turn) {
+        String key = turn.client.key();
+        return (turn.kind == Kind.PRIORITY
+                        || capacity == null
+                        || startedByClient.getOrDefault(key, 0) < capacity.forClient(key))
+                && turn.takeSlot.getAsBoolean();
+    }
+
+    /** False when the turn was cancelled. */
+    private boolean start(Turn turn) {
+        if (!turn.permit.complete(true)) {
+            return false;
+        }
+        priorityIsNext = turn.kind == Kind.NEW_AGENT;
+        if (turn.kind == Kind.NEW_AGENT) {
+            turn.startedAt = nanoTime.getAsLong();
+            started.add(turn);
+            startedByClient.merge(turn.client.key(), 1, Integer::sum);
+        }
+        return true;
+    }
+
+    private void forget(Turn turn) {
+        if (started.remove(turn)) {
+            startedByClient.computeIfPresent(
+                    turn.client.key(), (_, count) -> count > 1 ? count - 1 : null);
+        }
+    }
+}

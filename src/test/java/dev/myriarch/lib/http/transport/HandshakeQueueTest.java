@@ -1,0 +1,229 @@
+package dev.myriarch.lib.http.transport;
+
+import static dev.myriarch.lib.http.transport.HandshakeQueue.Kind.NEW_AGENT;
+import static dev.myriarch.lib.http.transport.HandshakeQueue.Kind.PRIORITY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.http.net.AdmissionCapacity;
+import dev.myriarch.lib.http.transport.HandshakeQueue.Client;
+import dev.myriarch.lib.http.transport.HandshakeQueue.Kind;
+import dev.myriarch.lib.http.transport.HandshakeQueue.Turn;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class HandshakeQueueTest implements AdmissionCapacity {
+    private long now;
+    private int capacity = 10_000;
+    private final Map<String, Integer> clientCapacity = new HashMap<>();
+    private final List<Runnable> retries = new ArrayList<>();
+    private final HandshakeQueue queue = new HandshakeQueue(1, () -> now, retries::add);
+
+    /** Turns that got the permit, in order, and how many of them have released it. */
+    private final List<Turn> started = new ArrayList<>();
+
+    private int released;
+
+    @Override
+    public int total() {
+        return capacity;
+    }
+
+    @Override
+    public int forClient(String clientKey) {
+        return clientCapacity.getOrDefault(clientKey, 10_000);
+    }
+
+    @BeforeEach
+    void takeTheOnlyPermit() {
+        queue.paceBy(this);
+        assertThat(queue.proceed()).isCompletedWithValue(true);
+    }
+
+    private Turn join(String client, Kind kind) {
+        return watch(queue.join(new Client(client, 443), kind, () -> true));
+    }
+
+    private Turn watch(Turn turn) {
+        var _ =
+                turn.permit()
+                        .thenAccept(granted -> {
+                            if (granted) {
+                                started.add(turn);
+                            }
+                        });
+        return turn;
+    }
+
+    private List<Turn> join(int count, String client, Kind kind) {
+        return Stream.generate(() -> join(client, kind)).limit(count).toList();
+    }
+
+    private void open() {
+        queue.release();
+        compute();
+    }
+
+    /** Runs the retry that is due, and each first step that gets the permit. */
+    private void compute() {
+        List<Runnable> due = List.copyOf(retries);
+        retries.clear();
+        due.forEach(Runnable::run);
+        while (released < started.size()) {
+            assertThat(started).as("one permit").hasSize(++released);
+            queue.release();
+        }
+    }
+
+    @Test
+    void aHandshakeInProgressComesFirst() {
+        join("user", PRIORITY);
+        CompletableFuture<Boolean> inProgress = queue.proceed();
+        assertThat(inProgress).isNotDone();
+
+        queue.release();
+
+        assertThat(inProgress).isCompletedWithValue(true);
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void theKindsAlternateSoThatNeitherStarves() {
+        List<Turn> agents = join(2, "balancer", NEW_AGENT);
+        List<Turn> users = join(3, "balancer", PRIORITY);
+
+        open();
+
+        assertThat(started)
+                .containsExactly(
+                        users.get(2), agents.get(1), users.get(1), agents.get(0), users.get(0));
+    }
+
+    @Test
+    void oneClientCannotKeepAnotherOut() {
+        join(1_000, "greedy", PRIORITY);
+        Turn other = join("other", PRIORITY);
+        Turn otherListener = watch(queue.join(new Client("greedy", 8443), PRIORITY, () -> true));
+        join(1_000, "greedy", PRIORITY);
+
+        open();
+
+        assertThat(started.subList(1, 3)).containsExactly(other, otherListener);
+    }
+
+    @Test
+    void newAgentsWaitForCapacityAndOthersDoNot() {
+        capacity = 0;
+        List<Turn> agents = join(5, "balancer", NEW_AGENT);
+        Turn user = join("balancer", PRIORITY);
+        open();
+        assertThat(started).containsExactly(user);
+
+        capacity = 2;
+        compute();
+        assertThat(started).containsExactly(user, agents.get(4), agents.get(3));
+    }
+
+    @Test
+    void aConnectionThatWasNotAdmittedCostsNoCapacity() {
+        capacity = 1;
+        join(3, "revoked", NEW_AGENT);
+        open();
+
+        started.getLast().close();
+        compute();
+
+        assertThat(started).hasSize(2);
+    }
+
+    @Test
+    void aClientAtItsOwnRateDelaysNoOther() {
+        clientCapacity.put("site", 1);
+        List<Turn> site = join(3, "site", NEW_AGENT);
+        List<Turn> other = join(2, "other", NEW_AGENT);
+
+        open();
+
+        assertThat(started).containsExactly(site.get(2), other.get(1), other.get(0));
+    }
+
+    @Test
+    void stalledHandshakesDelayNewAgentsOnlyForAWhile() {
+        join(1_000, "stalling", NEW_AGENT);
+        open();
+        Turn agent = join("other", NEW_AGENT);
+        compute();
+        assertThat(started).hasSize(HandshakeQueue.MAX_STARTED);
+
+        now += HandshakeQueue.STARTED_FOR.toNanos() + 1;
+        compute();
+
+        assertThat(started.indexOf(agent)).isEqualTo(HandshakeQueue.MAX_STARTED + 1);
+    }
+
+    @Test
+    void aClientWithoutASlotWaitsAndDelaysNoOther() {
+        AtomicBoolean hasSlot = new AtomicBoolean();
+        Turn full = watch(queue.join(new Client("full", 443), PRIORITY, hasSlot::get));
+        Turn other = join("other", PRIORITY);
+        open();
+        assertThat(started).containsExactly(other);
+
+        hasSlot.set(true);
+        compute();
+        assertThat(started).containsExactly(other, full);
+    }
+
+    @Test
+    void theDelayIsThatOfTheOldestConnectionOfTheSameClient() {
+        join("balancer", NEW_AGENT);
+        now += Duration.ofSeconds(20).toNanos();
+        Turn sameClient = join("balancer", NEW_AGENT);
+        Turn otherClient = join("other", NEW_AGENT);
+
+        open();
+
+        assertThat(sameClient.delay()).hasSeconds(20);
+        assertThat(otherClient.delay()).isZero();
+    }
+
+    @Test
+    void everyStartedAgentIsAdmittedAndNoTurnIsLostInAnyOrderOfEvents() {
+        Random random = new Random(26);
+        capacity = 0;
+        open();
+        List<Turn> all = new ArrayList<>();
+        int answered = 0;
+        for (int step = 0;
+                step < 20_000 || answered < started.size() || !retries.isEmpty();
+                step++) {
+            int event = step < 20_000 ? random.nextInt(5) : 3 + step % 2;
+            if (event <= 1) {
+                all.add(join("site" + random.nextInt(7), NEW_AGENT));
+            } else if (event == 2 && !all.isEmpty()) {
+                Turn timedOut = all.get(random.nextInt(all.size()));
+                timedOut.cancel();
+                if (!timedOut.permit().join() && random.nextBoolean()) {
+                    timedOut.close();
+                }
+            } else if (event == 3) {
+                capacity++;
+            } else if (answered < started.size()) {
+                assertThat(capacity--).as("capacity at step %d", step).isPositive();
+                started.get(answered++).close();
+            }
+            compute();
+        }
+        assertThat(all).allMatch(turn -> turn.permit().isDone());
+        assertThat(answered).isGreaterThan(4_000);
+        assertThat(queue.proceed()).isCompletedWithValue(true);
+    }
+}
