@@ -95,6 +95,9 @@ final class PromotionCodec {
         entries.put("needs", Value.ofTexts(step.needs().stream().sorted().toList()));
         entries.put("passage", text(progress.passage()));
         entries.put("replaced", Value.of(progress.isReplaced()));
+        if (progress.hasFailed()) {
+            entries.put("failed", Value.of(true));
+        }
         progress.promotedAt().ifPresent(at -> entries.put("promotedAt", text(at)));
         progress.skip()
                 .ifPresent(skip ->
@@ -123,6 +126,7 @@ final class PromotionCodec {
                         Step.Passage.valueOf(stored.text("passage")),
                         stored.optionalText("promotedAt").map(Instant::parse),
                         stored.flag("replaced"),
+                        stored.entries().containsKey("failed"),
                         stored.optionalObject("skip")
                                 .map(skip ->
                                         new Step.Skip(

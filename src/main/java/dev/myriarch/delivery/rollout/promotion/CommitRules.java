@@ -35,19 +35,20 @@ final class CommitRules {
             Map<String, FleetChange> upstreams,
             Optional<Long> sameAs) {}
 
-    /** Of a fleet that already runs this revision. */
+    /** Of a fleet that has run this revision without waiting. */
     static Promotion running(
             String fleet, Fleet.After after, PromotedRevision source, Instant now) {
         Step first =
                 new Step(0, source, now, FleetChange.NONE, Map.of(), Set.of(), Step.Progress.NEW);
         return new Promotion(
-                fleet,
-                after,
-                List.of(first.passed(Step.Passage.RAN, now)),
-                Map.of(),
-                now,
-                List.of(),
-                false);
+                fleet, after, List.of(first.ranEarlier()), Map.of(), now, List.of(), false);
+    }
+
+    /** With a further revision that the fleet has run without waiting. */
+    static Promotion alsoRunning(Promotion promotion, Commit commit, Instant now) {
+        List<Step> steps = new ArrayList<>(add(promotion, commit, now).steps());
+        steps.add(steps.removeLast().ranEarlier());
+        return promotion.with(steps);
     }
 
     /**
@@ -151,10 +152,10 @@ final class CommitRules {
                         needs.add(upstream);
                     }
                 });
-        int first = firstUndone(promotion, commit);
+        int first = RevertRules.firstUndone(promotion, commit);
         boolean isRevert = first >= 0;
         if (isRevert) {
-            revert(steps, first, commit, promotion);
+            RevertRules.apply(steps, first, commit, promotion);
         }
         int undone =
                 IntStream.range(0, steps.size())
@@ -218,50 +219,5 @@ final class CommitRules {
         versions.putAll(change.versions());
         versions.values().removeIf(String::isEmpty);
         return versions;
-    }
-
-    /** The first step that the commit reverts entirely; -1 if it is no revert. */
-    private static int firstUndone(Promotion promotion, Commit commit) {
-        List<Step> steps = promotion.steps();
-        if (commit.sameAs().isPresent()) {
-            int same = promotion.lastIndex(step -> step.number() == commit.sameAs().get());
-            return same + 1 < steps.size() ? same + 1 : -1;
-        }
-        int index = promotion.lastIndex(step -> commit.own().isInverseOf(step.own()));
-        if (index < 1) {
-            return -1;
-        }
-        // Reverting a revert or a fix would bring back a change that has not soaked.
-        boolean isSafe =
-                steps.get(index).isPending()
-                        ? !steps.get(index).needs().isEmpty()
-                        : restoresGoodValues(steps, index);
-        return isSafe ? index : -1;
-    }
-
-    /** Whether the fleet had, or could have had, the values from before this passed step. */
-    private static boolean restoresGoodValues(List<Step> steps, int index) {
-        FleetChange change = steps.get(index).own();
-        List<Step> earlier = steps.subList(0, index).reversed();
-        return earlier.getFirst().isKnownGood()
-                || (earlier.stream().noneMatch(step -> change.undoesPartOf(step.own()))
-                        && earlier.stream()
-                                .takeWhile(
-                                        step -> step.progress().passage() == Step.Passage.CARRIED)
-                                .noneMatch(step -> step.own().touches(change)));
-    }
-
-    /** Ends the waits of the reverted steps. */
-    private static void revert(List<Step> steps, int first, Commit commit, Promotion before) {
-        int last = commit.sameAs().isPresent() ? steps.size() : first + 1;
-        steps.subList(first, last).replaceAll(Step::withoutNeeds);
-        if (first <= before.promotedIndex()
-                && steps.stream().anyMatch(step -> step.isPending() && !step.needs().isEmpty())) {
-            // The commit contains changes that still wait, so a revision before the reverted one
-            // stands in.
-            before.revertTargetBefore(first)
-                    .ifPresent(target ->
-                            steps.subList(target + 1, steps.size()).replaceAll(Step::pendingAgain));
-        }
     }
 }

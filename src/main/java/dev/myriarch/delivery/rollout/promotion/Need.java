@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What one change needs of one upstream fleet: that one value soaks there, or that the trial of its
@@ -41,6 +42,14 @@ record Need(UpstreamTrials trials, int index, int tried, Optional<Setting> value
             }
         }
         return needs;
+    }
+
+    /**
+     * The values of a step that did not soak, and that a commit up to {@code last} has replaced.
+     */
+    static Stream<Need> lost(Promotion promotion, int index, int last) {
+        return of(promotion, index).stream()
+                .filter(need -> need.isCutShort() && !need.appliesAt(last));
     }
 
     String upstream() {

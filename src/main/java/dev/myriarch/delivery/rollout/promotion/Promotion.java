@@ -28,7 +28,6 @@ public record Promotion(
         Instant observedAt,
         List<String> brought,
         boolean isEvaluated) {
-    private static final int MAX_REVERT_TARGETS = 10;
 
     public Promotion {
         steps = List.copyOf(steps);
@@ -75,13 +74,13 @@ public record Promotion(
         List<Step> targets = new ArrayList<>();
         boolean differs = true;
         for (Step step : steps.subList(0, promotedIndex() + 1).reversed()) {
-            if (differs && step.isKnownGood() && step.progress().passage() == Step.Passage.RAN) {
+            if (differs && step.isKnownGood()) {
                 targets.add(step);
                 differs = false;
             }
             differs |= !step.own().isEmpty();
         }
-        return targets.stream().limit(MAX_REVERT_TARGETS).toList();
+        return targets;
     }
 
     /** The index of the latest one before this step. */

@@ -14,6 +14,7 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,7 @@ record PromotionIntake(
         if (next.steps().getLast().revision().equals(active().revision())) {
             return next;
         }
-        Promotion roomy = CommitRules.withRoom(next);
+        Promotion roomy = RevertRules.withFailures(CommitRules.withRoom(next), own);
         return CommitRules.add(roomy, compare(roomy, fleet, earlierNames), now);
     }
 
@@ -77,22 +78,46 @@ record PromotionIntake(
                 .findFirst();
     }
 
-    /** Starts with what the fleet had before this commit, so a change in the same commit waits. */
+    /**
+     * Starts with what the fleet had before this commit, so a change in the same commit waits. The
+     * earlier revisions of its record come first, so that their reverts do not.
+     */
     private Optional<Promotion> running(Fleet fleet, Fleet.After after, FleetRevisions own) {
-        return own.entries().reversed().stream()
-                .flatMap(entry ->
-                        own
-                                .pin()
-                                .flatMap(pin ->
-                                        history.source(
-                                                pin.reverted().checked(),
-                                                fleet.name(),
-                                                pin.reverted().declaredAs()))
-                                .or(() -> history.source(entry.revision(), entry.declaredAs()))
-                                .map(source -> withLaterVersions(source, fleet.name(), entry.at()))
-                                .stream())
-                .findFirst()
-                .map(source -> CommitRules.running(fleet.name(), after, source, now));
+        List<FleetSource> sources = new ArrayList<>();
+        Instant since = now;
+        for (FleetRevisions.Entry entry : own.entries()) {
+            // A pin has not changed what Git has for the fleet.
+            Optional<FleetSource> source =
+                    history.source(entry.revision(), entry.declaredAs())
+                            .filter(_ -> !entry.byRevert() || own.pin().isEmpty());
+            source.ifPresent(sources::add);
+            since = source.isPresent() ? entry.at() : since;
+        }
+        own.pin()
+                .flatMap(pin ->
+                        history.source(
+                                pin.reverted().checked(),
+                                fleet.name(),
+                                pin.reverted().declaredAs()))
+                .ifPresent(sources::add);
+        if (sources.isEmpty()) {
+            return Optional.empty();
+        }
+        List<PromotedRevision> revisions = new ArrayList<>();
+        sources.forEach(each ->
+                revisions.add(PromotedRevision.of(each.revision().revision(), each.fleet())));
+        revisions.set(
+                revisions.size() - 1, withLaterVersions(sources.getLast(), fleet.name(), since));
+        Promotion promotion = CommitRules.running(fleet.name(), after, revisions.getFirst(), now);
+        for (int index = 1; index < sources.size(); index++) {
+            Promotion judged = RevertRules.withFailures(promotion, own);
+            promotion =
+                    CommitRules.alsoRunning(
+                            judged,
+                            commit(judged, revisions.get(index), sources.get(index), Map.of()),
+                            now);
+        }
+        return Optional.of(promotion);
     }
 
     /**
@@ -184,11 +209,6 @@ record PromotionIntake(
     private CommitRules.Commit compare(
             Promotion promotion, Fleet fleet, Map<String, String> earlierNames) {
         PromotedRevision last = promotion.steps().getLast().source();
-        FleetSource next = new FleetSource(active(), fleet);
-        FleetChange own =
-                history.source(last.revision(), last.declaredAs())
-                        .map(before -> comparison.ofAnyAgent(fleet.name(), before, next))
-                        .orElse(FleetChange.UNKNOWN);
         Map<String, FleetChange> upstreams = new HashMap<>();
         for (String name : promotion.after().fleets()) {
             FleetSource theirs = new FleetSource(active(), active().fleet(name).orElseThrow());
@@ -204,22 +224,36 @@ record PromotionIntake(
                             .map(before -> comparison.ofAgents(name, before, theirs))
                             .orElse(FleetChange.UNKNOWN));
         }
-        boolean undoes = promotion.steps().stream().anyMatch(step -> own.undoesPartOf(step.own()));
+        return commit(
+                promotion,
+                PromotedRevision.of(active().revision(), fleet),
+                new FleetSource(active(), fleet),
+                upstreams);
+    }
+
+    private CommitRules.Commit commit(
+            Promotion promotion,
+            PromotedRevision revision,
+            FleetSource next,
+            Map<String, FleetChange> upstreams) {
+        String fleet = promotion.fleet();
+        FleetChange own =
+                source(promotion.steps().getLast())
+                        .map(before -> comparison.ofAnyAgent(fleet, before, next))
+                        .orElse(FleetChange.UNKNOWN);
         Optional<Long> sameAs =
-                promotion.revertTargets().stream()
+                RevertRules.candidates(promotion, own).stream()
                         .filter(step ->
-                                undoes
-                                        && history.source(
-                                                        step.revision(), step.source().declaredAs())
-                                                .filter(earlier ->
-                                                        comparison
-                                                                .ofAgents(
-                                                                        fleet.name(), earlier, next)
-                                                                .isEmpty())
-                                                .isPresent())
+                                source(step)
+                                        .map(earlier -> comparison.ofAgents(fleet, earlier, next))
+                                        .filter(FleetChange::isEmpty)
+                                        .isPresent())
                         .findFirst()
                         .map(Step::number);
-        return new CommitRules.Commit(
-                PromotedRevision.of(active().revision(), fleet), own, upstreams, sameAs);
+        return new CommitRules.Commit(revision, own, upstreams, sameAs);
+    }
+
+    private Optional<FleetSource> source(Step step) {
+        return history.source(step.revision(), step.source().declaredAs());
     }
 }

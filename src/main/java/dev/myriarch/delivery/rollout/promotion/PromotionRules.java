@@ -4,13 +4,18 @@ import dev.myriarch.delivery.rollout.promotion.Step.Passage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Promotes the latest revision in which every change has soaked. Pure. */
 final class PromotionRules {
     private static final int MAX_PASSED = 100;
+
+    /** A change takes up to two: its own, and the one that a revert of it returns to. */
+    private static final int MAX_OLDER = 100;
 
     private PromotionRules() {}
 
@@ -56,9 +61,22 @@ final class PromotionRules {
                 changing(steps.subList(from + 1, to + 1)).isEmpty()
                         ? promotion.brought()
                         : changing(steps.subList(rolledOut + 1, to + 1));
-        return promotion
-                .with(steps.subList(Math.max(0, to + 1 - MAX_PASSED), steps.size()))
-                .bringing(brought);
+        return trimmed(promotion.with(steps)).bringing(brought);
+    }
+
+    /** Commits for other fleets must not push out what a revert needs. */
+    private static Promotion trimmed(Promotion promotion) {
+        List<Step> steps = promotion.steps();
+        int recent = Math.max(0, promotion.promotedIndex() + 1 - MAX_PASSED);
+        List<Long> targets = promotion.revertTargets().stream().map(Step::number).toList();
+        List<Step> older =
+                steps.subList(0, recent).reversed().stream()
+                        .filter(step -> !step.own().isEmpty() || targets.contains(step.number()))
+                        .limit(MAX_OLDER)
+                        .map(step -> step.with(Map.of(), Set.of()))
+                        .toList();
+        return promotion.with(
+                Stream.concat(older.reversed().stream(), steps.stream().skip(recent)).toList());
     }
 
     private static List<String> changing(List<Step> steps) {

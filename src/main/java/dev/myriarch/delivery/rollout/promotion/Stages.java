@@ -1,7 +1,6 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.delivery.rollout.promotion.Stage.Reason;
-import dev.myriarch.delivery.rollout.promotion.Stage.Remark;
 import dev.myriarch.delivery.rollout.promotion.Stage.Wait;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Explains a promotion by revision. Pure. */
 public final class Stages {
@@ -32,11 +30,16 @@ public final class Stages {
                 .toList();
     }
 
-    /** Empty for a revision that the leader has not seen yet, or that was promoted long ago. */
+    /**
+     * Empty for a revision that the leader has not seen yet, that was promoted long ago, or that is
+     * from before the fleet had upstream fleets.
+     */
     public static Optional<Stage> of(Promotion promotion, String revision) {
         return Optional.of(promotion.indexOf(revision))
                 .filter(index -> index >= 0)
-                .map(index -> at(promotion, index));
+                .map(index -> at(promotion, index))
+                .filter(stage ->
+                        stage.state() != Stage.State.PROMOTED || stage.promotedAt().isPresent());
     }
 
     private static Stage at(Promotion promotion, int index) {
@@ -69,32 +72,7 @@ public final class Stages {
                         .filter(_ -> isTimed),
                 step.progress().promotedAt(),
                 step.progress().skip(),
-                waits.stream()
-                        .flatMap(each -> restarts(promotion, index, each.upstream()).stream())
-                        .toList());
-    }
-
-    /** Explains why earlier commits wait for longer than their own soak. */
-    private static Optional<Remark> restarts(Promotion promotion, int last, String upstream) {
-        long count =
-                IntStream.range(promotion.promotedIndex() + 1, last)
-                        .filter(index ->
-                                lostValues(promotion, index, last)
-                                        .anyMatch(need -> need.upstream().equals(upstream)))
-                        .count();
-        String text =
-                count == 1
-                        ? "a value of an earlier commit was changed before the end of its soak in fleet %s, so the commits since then wait for the new value"
-                                .formatted(upstream)
-                        : "values of %d earlier commits were changed before the end of their soak in fleet %s; nothing after them is promoted until these settings stay the same for the whole soak, or an operator skips the wait"
-                                .formatted(count, upstream);
-        return Optional.of(new Remark(upstream, text, "")).filter(_ -> count > 0);
-    }
-
-    /** Those of a step that did not soak, and that a commit up to {@code last} has replaced. */
-    private static Stream<Need> lostValues(Promotion promotion, int index, int last) {
-        return Need.of(promotion, index).stream()
-                .filter(need -> need.isCutShort() && !need.appliesAt(last));
+                Remarks.of(promotion, index, waits));
     }
 
     /** A change that was undone or fixed before its promotion has never reached the fleet. */
@@ -102,7 +80,7 @@ public final class Stages {
         Step step = promotion.steps().get(index);
         boolean isGone =
                 step.progress().isReplaced()
-                        || lostValues(promotion, index, promotion.promotedIndex())
+                        || Need.lost(promotion, index, promotion.promotedIndex())
                                 .findAny()
                                 .isPresent()
                         || (step.progress().skip().isEmpty()

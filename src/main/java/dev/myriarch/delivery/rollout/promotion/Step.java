@@ -41,15 +41,26 @@ public record Step(
     }
 
     /**
+     * @param promotedAt also empty for a revision from before the fleet had upstream fleets
      * @param isReplaced a later commit has undone a change that it contains
+     * @param hasFailed it contains a change that failed or was reverted in the fleet itself
      */
     public record Progress(
             Passage passage,
             Optional<Instant> promotedAt,
             boolean isReplaced,
+            boolean hasFailed,
             Optional<Skip> skip) {
         static final Progress NEW =
-                new Progress(Passage.PENDING, Optional.empty(), false, Optional.empty());
+                new Progress(Passage.PENDING, Optional.empty(), false, false, Optional.empty());
+
+        private Progress with(Passage next, Optional<Instant> at) {
+            return new Progress(next, at, isReplaced, hasFailed, skip);
+        }
+
+        private Progress with(boolean replaced, boolean failed, Optional<Skip> skipped) {
+            return new Progress(passage, promotedAt, replaced, failed, skipped);
+        }
     }
 
     /**
@@ -91,26 +102,27 @@ public record Step(
     }
 
     Step passed(Passage passage, Instant at) {
-        return with(new Progress(passage, Optional.of(at), progress.isReplaced(), progress.skip()));
+        return with(progress.with(passage, Optional.of(at)));
+    }
+
+    Step ranEarlier() {
+        return with(progress.with(Passage.RAN, Optional.empty()));
     }
 
     Step pendingAgain() {
-        return with(
-                new Progress(
-                        Passage.PENDING, Optional.empty(), progress.isReplaced(), progress.skip()));
+        return with(progress.with(Passage.PENDING, Optional.empty()));
     }
 
     Step replaced() {
-        return with(new Progress(progress.passage(), progress.promotedAt(), true, progress.skip()));
+        return with(progress.with(true, progress.hasFailed(), progress.skip()));
+    }
+
+    Step failed(boolean hasFailed) {
+        return with(progress.with(progress.isReplaced(), hasFailed, progress.skip()));
     }
 
     Step skipped(Skip skip) {
-        return with(
-                new Progress(
-                        progress.passage(),
-                        progress.promotedAt(),
-                        progress.isReplaced(),
-                        Optional.of(skip)));
+        return with(progress.with(progress.isReplaced(), progress.hasFailed(), Optional.of(skip)));
     }
 
     private Step with(Progress next) {

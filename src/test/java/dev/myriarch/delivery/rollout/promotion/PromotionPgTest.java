@@ -208,6 +208,77 @@ final class PromotionPgTest {
         assertThat(lab.offered(2)).isEqualTo("a x a");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRevertOfACommitFromBeforeAfterDoesNotWaitNorCarryAChangeAlong(boolean isBehind) {
+        lab.fleets.put("production", "");
+        lab.start();
+        lab.commit("b");
+        lab.other = "x";
+        lab.commit();
+        lab.fleets.put("production", AFTER);
+        lab.other = isBehind ? "y" : "x";
+        lab.commit();
+
+        lab.commit("a");
+        assertThat(lab.offered(2)).isEqualTo(isBehind ? "a a a" : "a x a");
+
+        lab.runFor(4);
+        assertThat(lab.offered(2)).isEqualTo(isBehind ? "a y a" : "a x a");
+    }
+
+    @Test
+    void theRevertOfARevertFromBeforeAfterWaits() {
+        lab.fleets.put("production", "");
+        lab.start();
+        lab.commit("b");
+        lab.commit("a");
+        lab.fleets.put("production", AFTER);
+        lab.commit();
+
+        assertThat(lab.stage(lab.commit("b"))).isEqualTo("soaking soaking");
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReturnToAChangeThatProductionItselfRevertedWaits(boolean hadAfter) {
+        lab.fleets.put("production", hadAfter ? AFTER : "");
+        lab.start();
+        lab.commit("bad");
+        lab.runFor(4);
+        lab.revert("production");
+        lab.commit("fixed");
+        lab.runFor(4);
+        lab.fleets.put("production", AFTER);
+        lab.commit();
+
+        assertThat(lab.stage(lab.commit("bad"))).isEqualTo("soaking soaking");
+        assertThat(lab.offered(2)).isEqualTo("fixed a a");
+    }
+
+    @Test
+    void revertsDoNotWaitAfterMorePromotionsThanTheRecordOfTheFleetKeeps() {
+        lab.fleets.put("production", AFTER.replace("3m", "0s"));
+        lab.start();
+        lab.commit("b");
+        for (int number = 0; number < 12; number++) {
+            lab.settle();
+            lab.other = "x" + number;
+            lab.commit();
+        }
+        lab.settle();
+        assertThat(lab.offered(2)).isEqualTo("b x11 a");
+        lab.fleets.put("production", AFTER);
+        lab.other = "waiting";
+        lab.commit();
+
+        lab.commit("a");
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+        lab.runFor(4);
+        assertThat(lab.offered(2)).isEqualTo("a waiting a");
+    }
+
     @Test
     void aRevertInStagingHoldsTheChange() {
         lab.start();

@@ -373,6 +373,42 @@ final class PromotionRulesTest {
         assertThat(run.minutes(1)).isEqualTo(6);
     }
 
+    @Test
+    void aRevertOfAnOldChangeNeitherWaitsForAHeldOneNorCarriesItAlong() {
+        for (int number = 1; number <= 30; number++) {
+            run.shared("s" + number, 0, 1);
+            run.minutes(SOAK + 1);
+        }
+        for (int other = 0; other < 150; other++) {
+            run.commit(FleetChange.NONE, FleetChange.NONE);
+            run.minutes(1);
+        }
+        run.commit(change("z", 0, 1), change("z", 0, 1));
+        run.commit(change("s3", 1, 0), change("s3", 1, 0));
+
+        assertThat(run.minutes(1)).isEqualTo(2);
+        assertThat(run.promotion.keptRevisions()).contains("2");
+        assertThat(run.stage(run.head).message(FleetScope.EVERYTHING))
+                .contains("until then the fleet follows revision 2");
+
+        run.completed = run.head;
+        assertThat(run.minutes(SOAK)).isEqualTo(2);
+        assertThat(run.minutes(1)).isEqualTo(run.head);
+    }
+
+    @Test
+    void theRevertOfARevertThatIsBehindAWaitingChangeSoaks() {
+        run.shared("x", 0, 1);
+        run.minutes(SOAK + 1);
+        run.shared("y", 0, 1);
+        run.shared("x", 1, 0);
+        assertThat(run.minutes(5)).isZero();
+        run.shared("x", 0, 1);
+
+        assertThat(run.minutes(SOAK)).isZero();
+        assertThat(run.minutes(1)).isEqualTo(4);
+    }
+
     /**
      * Commits change, copy and revert values and a version, in both fleets or in one. Staging
      * completes them late or never, and is reverted by operators. The model knows only what staging

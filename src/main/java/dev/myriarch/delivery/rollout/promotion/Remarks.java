@@ -1,0 +1,59 @@
+package dev.myriarch.delivery.rollout.promotion;
+
+import dev.myriarch.delivery.rollout.promotion.Stage.Remark;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** What a stage says besides its state and its waits. Pure. */
+final class Remarks {
+    private Remarks() {}
+
+    static List<Remark> of(Promotion promotion, int index, List<Stage.Wait> waits) {
+        List<Remark> remarks = new ArrayList<>();
+        for (Stage.Wait wait : waits) {
+            restarts(promotion, index, wait.upstream()).ifPresent(remarks::add);
+        }
+        if (!waits.isEmpty()) {
+            reverted(promotion, index).ifPresent(remarks::add);
+        }
+        return remarks;
+    }
+
+    /** A revert behind waiting changes is in effect, although its own revision waits. */
+    private static Optional<Remark> reverted(Promotion promotion, int index) {
+        Step step = promotion.steps().get(index);
+        boolean isRevert =
+                step.needs().isEmpty()
+                        && promotion.steps().subList(promotion.promotedIndex() + 1, index).stream()
+                                .anyMatch(earlier -> step.own().isInverseOf(earlier.own()));
+        return promotion
+                .revision()
+                .filter(_ -> isRevert)
+                .map(revision ->
+                        new Remark(
+                                "",
+                                "the revert does not wait for that: until then the fleet follows revision %s, from before the reverted commit"
+                                        .formatted(ShortRevision.of(revision)),
+                                ""));
+    }
+
+    /** Explains why earlier commits wait for longer than their own soak. */
+    private static Optional<Remark> restarts(Promotion promotion, int last, String upstream) {
+        long count =
+                IntStream.range(promotion.promotedIndex() + 1, last)
+                        .filter(index ->
+                                Need.lost(promotion, index, last)
+                                        .anyMatch(need -> need.upstream().equals(upstream)))
+                        .count();
+        String text =
+                count == 1
+                        ? "a value of an earlier commit was changed before the end of its soak in fleet %s, so the commits since then wait for the new value"
+                                .formatted(upstream)
+                        : "values of %d earlier commits were changed before the end of their soak in fleet %s; nothing after them is promoted until these settings stay the same for the whole soak, or an operator skips the wait"
+                                .formatted(count, upstream);
+        return Optional.of(new Remark(upstream, text, "")).filter(_ -> count > 0);
+    }
+}
