@@ -214,6 +214,26 @@ compile_tests() {
   test_classpath=$root/target/test-classes:$root/target/classes:$(cat "$root/target/test-classpath.txt")
 }
 
+# Replaces this process with the benchmark $1 of whole fleets, with the arguments $2...
+exec_fleet_bench() {
+  [ "$(uname -s)" = Linux ] || fail "what processes take is read from /proc, which Linux has"
+  need_build_tools
+  need setsid "apt-get install util-linux"
+  use_postgres
+  cd "$root" || exit
+  # The jar brings the UI, whose page is among those that are asked for.
+  ensure_built
+  compile_tests
+  # Once half of its ports are taken for an address, Linux searches them all for each new connection. Root gets a network
+  # of its own with twice as many, and changes nothing on the machine.
+  local network=()
+  if [ "$(id -u)" = 0 ] && command -v ip >/dev/null && unshare --net true 2>/dev/null; then
+    network=(unshare --net sh -ec 'ip link set lo up; echo 1024 65535 >/proc/sys/net/ipv4/ip_local_port_range; exec "$@"' sh)
+  fi
+  exec "${network[@]}" "$JAVA_HOME/bin/java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
+    -cp "$test_classpath" "dev.myriarch.bench.scale.$1" "${@:2}"
+}
+
 # Sets debian to the root folder of a small Debian with systemd.
 use_debian() {
   debian=$(cache_dir)/debian-12

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"net/http"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -24,9 +26,9 @@ type agent struct {
 	poller     *poller
 	writing    sync.Mutex
 	sequence   uint64
-	sent       atomic.Int64
+	asked      atomic.Bool
 	registered atomic.Bool
-	configured atomic.Bool
+	applied    atomic.Pointer[protobufs.RemoteConfigStatus]
 }
 
 func newAgent(l *load, number int) *agent {
@@ -34,12 +36,26 @@ func newAgent(l *load, number int) *agent {
 	return &agent{load: l, uid: uid[:], name: fmt.Sprintf("load-%d", number)}
 }
 
+func (a *agent) start() {
+	if a.load.polling {
+		exitOn(a.beginPolling())
+	} else {
+		a.stayConnected()
+	}
+}
+
 // stayConnected connects and registers, and does so again whenever the connection is lost.
-func (a *agent) stayConnected(dialer *websocket.Dialer, url, token string) {
+func (a *agent) stayConnected() {
+	// The timeout is that of gorilla's default dialer, which opamp-go uses. It offers no ALPN.
+	dialer := &websocket.Dialer{
+		HandshakeTimeout: 45 * time.Second, ReadBufferSize: 1024, WriteBufferSize: 1024,
+		TLSClientConfig: a.load.tlsConfig(),
+	}
+	url := strings.Replace(a.load.url, "http", "ws", 1) + "/v1/opamp"
 	for failures := 0; ; failures++ {
-		socket, response, err := dialer.Dial(url, http.Header{"Authorization": {"Bearer " + token}})
+		socket, response, err := dialer.Dial(url, http.Header{"Authorization": {"Bearer " + a.load.token}})
 		if err != nil {
-			exitOn(a.load.awaitRetry(response, err, failures))
+			exitOn(a.load.awaitRetry(response, failures))
 			continue
 		}
 		a.writing.Lock()
@@ -48,10 +64,20 @@ func (a *agent) stayConnected(dialer *websocket.Dialer, url, token string) {
 		if a.send(a.introduction()) == nil {
 			a.read(socket)
 		}
-		a.registered.Store(false)
+		if a.registered.Swap(false) {
+			a.load.connected.Add(-1)
+		}
 		a.load.lost.Add(1)
 		_ = socket.Close()
 		failures = -1
+	}
+}
+
+func (a *agent) disconnect() {
+	a.writing.Lock()
+	defer a.writing.Unlock()
+	if a.socket != nil {
+		_ = a.socket.NetConn().Close()
 	}
 }
 
@@ -63,9 +89,10 @@ func (a *agent) introduction() *protobufs.AgentToServer {
 	return &protobufs.AgentToServer{
 		AgentDescription: &protobufs.AgentDescription{
 			IdentifyingAttributes:    []*protobufs.KeyValue{text("service.name", "otelcol"), text("service.version", "0.149.0")},
-			NonIdentifyingAttributes: []*protobufs.KeyValue{text("os.type", "linux"), text("host.arch", "amd64"), text("host.name", a.name)},
+			NonIdentifyingAttributes: []*protobufs.KeyValue{text("os.type", "linux"), text("host.arch", "amd64"), text("host.name", a.name), text("region", "r0")},
 		},
-		Health: &protobufs.ComponentHealth{Healthy: true, Status: "StatusOK"},
+		Health:             &protobufs.ComponentHealth{Healthy: true, Status: "StatusOK"},
+		RemoteConfigStatus: a.applied.Load(),
 	}
 }
 
@@ -86,9 +113,16 @@ func (a *agent) send(message *protobufs.AgentToServer) error {
 	return a.socket.WriteMessage(websocket.BinaryMessage, framed)
 }
 
-func (a *agent) heartbeat() error {
-	a.sent.Store(time.Now().UnixNano())
-	return a.send(&protobufs.AgentToServer{})
+func (a *agent) sendHeartbeats(until context.Context, interval time.Duration) {
+	if interval == 0 {
+		return
+	}
+	every(until, interval, func() {
+		if a.registered.Load() {
+			a.asked.Store(true)
+			_ = a.send(&protobufs.AgentToServer{})
+		}
+	})
 }
 
 func (a *agent) read(socket *websocket.Conn) {
@@ -106,10 +140,12 @@ func (a *agent) read(socket *websocket.Conn) {
 }
 
 func (a *agent) answered(message *protobufs.ServerToAgent) {
-	a.registered.Store(true)
-	now := time.Now().UnixNano()
-	if sent := a.sent.Swap(0); sent != 0 {
-		a.load.measure(time.Duration(now - sent))
+	if !a.registered.Swap(true) {
+		a.load.connected.Add(1)
+		a.load.registrations.Add(1)
+	}
+	if a.asked.Swap(false) {
+		a.load.heartbeats.Add(1)
 	}
 	if message.ErrorResponse != nil {
 		a.load.errors.Add(1)
@@ -121,9 +157,12 @@ func (a *agent) answered(message *protobufs.ServerToAgent) {
 	if config == nil {
 		return
 	}
-	a.configured.Store(true)
-	_ = a.send(&protobufs.AgentToServer{RemoteConfigStatus: &protobufs.RemoteConfigStatus{
+	status := &protobufs.RemoteConfigStatus{
 		LastRemoteConfigHash: config.ConfigHash,
 		Status:               protobufs.RemoteConfigStatuses_RemoteConfigStatuses_APPLIED,
-	}})
+	}
+	if a.applied.Swap(status) == nil {
+		a.load.configured.Add(1)
+	}
+	_ = a.send(&protobufs.AgentToServer{RemoteConfigStatus: status})
 }

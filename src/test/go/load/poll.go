@@ -2,16 +2,12 @@ package main
 
 import (
 	"bytes"
-	"crypto/tls"
 	"io"
 	"net/http"
 
 	"github.com/open-telemetry/opamp-go/protobufs"
 	"google.golang.org/protobuf/proto"
 )
-
-// anyCertificate accepts the certificate that the benchmark made for its own server.
-var anyCertificate = &tls.Config{InsecureSkipVerify: true}
 
 // poller is the keep-alive connection of one agent that polls.
 type poller struct {
@@ -20,9 +16,9 @@ type poller struct {
 	token  string
 }
 
-func (a *agent) beginPolling(url, token string) error {
-	transport := &http.Transport{TLSClientConfig: anyCertificate}
-	a.poller = &poller{client: &http.Client{Transport: transport}, url: url, token: token}
+func (a *agent) beginPolling() error {
+	client := &http.Client{Transport: &http.Transport{TLSClientConfig: a.load.tlsConfig()}}
+	a.poller = &poller{client: client, url: a.load.url + "/v1/opamp", token: a.load.token}
 	return a.send(a.introduction())
 }
 
@@ -39,7 +35,10 @@ func (a *agent) poll(message []byte) error {
 			go a.answered(&answer)
 			return nil
 		}
-		if err := a.load.awaitRetry(response, err, failures); err != nil {
+		if err != nil {
+			response = nil
+		}
+		if err := a.load.awaitRetry(response, failures); err != nil {
 			return err
 		}
 	}

@@ -1,15 +1,9 @@
 package dev.myriarch.bench.scale;
 
 import dev.myriarch.lib.base.GoDuration;
-import dev.myriarch.lib.base.Secret;
-import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.sim.connection.Target;
-import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -17,11 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,12 +28,6 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class Scale implements Callable<Integer> {
     static final String AT_REST = "at rest";
-
-    /** Of the fleets so far; they go at the end. */
-    private static final List<Path> FOLDERS = new CopyOnWriteArrayList<>();
-
-    /** What fails from then on, fails because everything is being taken away. */
-    private static volatile boolean ending;
 
     @Parameters(paramLabel = "AGENTS", arity = "1..*", description = "How many agents there are.")
     private List<Integer> sizes = List.of();
@@ -142,53 +126,11 @@ final class Scale implements Callable<Integer> {
 
     private final ScaleReport report = new ScaleReport();
 
-    /** Exit codes: 0 measured, 1 something went wrong, 2 wrong usage, 3 not on this machine. */
     public static void main(String[] arguments) {
-        Runtime.getRuntime().addShutdownHook(new Thread(Scale::cleanUp));
         CommandLine line = new CommandLine(new Scale());
         line.registerConverter(ScaleEvent.class, ScaleEvent::of);
         line.registerConverter(Duration.class, Scale::time);
-        line.setExecutionExceptionHandler((problem, command, _) -> {
-            if (ending) {
-                command.getErr().println("scale: interrupted");
-                return 1;
-            }
-            if (problem instanceof ScaleMachine.TooSmallException) {
-                command.getErr().println("scale: not on this machine: " + problem.getMessage());
-                return 3;
-            }
-            throw problem;
-        });
-        int code = 1;
-        try {
-            code = line.execute(arguments);
-        } catch (AssertionError failed) {
-            say("scale: " + (ending ? "interrupted" : failed.getMessage()));
-        }
-        System.exit(code);
-    }
-
-    /** Also when somebody stops this program in the middle. */
-    private static void cleanUp() {
-        ending = true;
-        List<ProcessHandle> children = ProcessHandle.current().descendants().toList();
-        for (ProcessHandle child : children) {
-            // The database ends in order, so that it does not write any more when it is deleted.
-            boolean _ =
-                    child.info().command().filter(path -> path.endsWith("java")).isPresent()
-                            ? child.destroyForcibly()
-                            : child.destroy();
-        }
-        CompletableFuture<?>[] ends =
-                children.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new);
-        CompletableFuture.allOf(ends).completeOnTimeout(null, 20, TimeUnit.SECONDS).join();
-        FOLDERS.forEach(folder -> {
-            try {
-                FileTrees.delete(folder);
-            } catch (IOException e) {
-                say(folder + " could not be deleted: " + e.getMessage());
-            }
-        });
+        BenchProgram.run(line, arguments);
     }
 
     @Override
@@ -216,9 +158,6 @@ final class Scale implements Callable<Integer> {
         }
         int connections =
                 (events.contains(ScaleEvent.VERSIONS) ? 2 : 1) + (noSelfTelemetry ? 0 : 1);
-        // The replicas have loopback addresses that their certificate does not name.
-        SSLContext.setDefault(
-                Target.withoutVerification(URI.create("https://localhost"), new Secret("")).tls());
         for (int agents : sizes) {
             List<Integer> _ = ScaleMachine.here().replicas(agents, connections, replicas);
         }
@@ -247,16 +186,10 @@ final class Scale implements Callable<Integer> {
         System.err.println(line);
     }
 
-    private void play(int agents, List<Integer> shares) throws IOException {
+    private void play(int agents, List<Integer> shares) {
         say(agents + " agents, replicas: " + shares.size());
-        Path folder = Files.createTempDirectory("myriarch-scale-");
-        FOLDERS.add(folder);
-        // PostgreSQL has another user where root runs this.
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
-        // A replica that is killed leaves its temporary files.
-        String temporary = "-Djava.io.tmpdir=" + Files.createDirectory(folder.resolve("temporary"));
-        List<String> options =
-                Stream.concat(Stream.of("-Xmx" + heap, temporary), java.stream()).toList();
+        Path folder = BenchProgram.newFolder();
+        List<String> options = ScaleFleet.javaOptions(folder, heap, java);
         ScaleWatch watch = new ScaleWatch(limit, statements);
         try (ScaleFleet fleet =
                 new ScaleFleet(

@@ -188,11 +188,23 @@ final class ScaleDatabase implements AutoCloseable {
                 """);
     }
 
+    long configuredCollectors() {
+        return number("SELECT count(*) AS number FROM agents WHERE config_sync = 'in_sync'");
+    }
+
     List<String> openRollouts() {
         return database.list(
                 "SELECT concat_ws(' ', status, 'in wave', current_wave, NULLIF(status_reason, '')) AS line FROM rollouts WHERE status NOT IN ('completed', 'superseded')",
                 Jdbc.Binder.NONE,
                 row -> row.text("line"));
+    }
+
+    UUID newestRollout() {
+        return database.one(
+                        "SELECT id FROM rollouts ORDER BY created_at DESC LIMIT 1",
+                        Jdbc.Binder.NONE,
+                        row -> row.uuid("id"))
+                .orElseThrow(() -> new AssertionError("there is no rollout"));
     }
 
     /** A rollout that waits for an approval, once no other one runs. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -118,6 +119,24 @@ final class ScaleFleet implements AutoCloseable {
         policy(", maxConcurrent: " + perSecond * CHANGING_FOR_EACH_OF_PACE);
     }
 
+    /** The heap, and temporary files in the folder, because a killed replica leaves them. */
+    static List<String> javaOptions(Path folder, String heap, List<String> more) {
+        String temporary = "-Djava.io.tmpdir=" + own(folder.resolve("temporary"));
+        return Stream.concat(Stream.of("-Xmx" + heap, temporary), more.stream()).toList();
+    }
+
+    /** Gives the replicas a setting, as an environment variable. Before {@link #begin}. */
+    void set(String variable, String value) {
+        settings.put(variable, value);
+    }
+
+    /** For a fleet with self-telemetry. Before {@link #begin}. */
+    void reportEvery(Duration interval) {
+        fleetFields =
+                ", selfTelemetry: {enabled: true, interval: %ds}".formatted(interval.toSeconds());
+        cluster.fleets(fleets(fleetFields));
+    }
+
     private void policy(String more) {
         cluster.policy(
                 """
@@ -192,9 +211,6 @@ final class ScaleFleet implements AutoCloseable {
         all.put("MYRIARCH_DATABASE_STATEMENT_TIMEOUT", "15s");
 
         all.put("MYRIARCH_OPAMP_CONNECT_RATE_PER_IP", "100000");
-        // As behind a load balancer. Else the address has 500 places for handshakes, and whoever
-        // looks at pages is turned away with the agents.
-        all.put("MYRIARCH_SERVER_TRUSTED_PROXIES", "127.0.0.1/32");
         int most = shares.getLast() * (updaters ? 2 : 1);
         if (most > DEFAULT_MAX_CONNECTIONS) {
             all.put("MYRIARCH_OPAMP_MAX_CONNECTIONS_PER_REPLICA", Integer.toString(most + 100));
@@ -255,7 +271,23 @@ final class ScaleFleet implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError("no replica runs"));
     }
 
-    String standing() {
+    /** Of the first replica. */
+    double metric(String series) {
+        return cluster.metric(replicas.getFirst(), series);
+    }
+
+    /** The replicas' own certificate and key, for a server that they are compared with. */
+    List<Path> certificateAndKey() {
+        return Stream.of("MYRIARCH_SERVER_TLS_CERT_FILE", "MYRIARCH_SERVER_TLS_KEY_FILE")
+                .map(variable -> Path.of(Objects.requireNonNull(settings.get(variable))))
+                .toList();
+    }
+
+    String enrollmentToken() {
+        return cluster.enrollmentToken("scale");
+    }
+
+    private String standing() {
         return "%d connected, %d attempts refused; collectors %s, rollouts %s"
                 .formatted(
                         total("connected"),
@@ -301,7 +333,7 @@ final class ScaleFleet implements AutoCloseable {
      */
     void connect(int rate) {
         this.rate = rate;
-        String token = cluster.enrollmentToken("scale");
+        String token = enrollmentToken();
         try {
             for (int replica = 0; replica < shares.size(); replica++) {
                 Path profile =
@@ -373,7 +405,7 @@ final class ScaleFleet implements AutoCloseable {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        watch.until(what, this, condition);
+        watch.until(what, this::replicas, this::standing, condition);
     }
 
     /** Where it is paced, somebody approves one region after the other meanwhile. */

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 final class ScaleProbe implements AutoCloseable {
     static final String FAILED = "requests that failed";
 
-    private static final Map<String, String> PAGES =
+    static final Map<String, String> PAGES =
             Map.of(
                     "agent list",
                     "/api/v1/agents?limit=50",
@@ -162,7 +162,7 @@ final class ScaleProbe implements AutoCloseable {
         return slowest;
     }
 
-    private static double percentile(List<Double> times, double share) {
+    static double percentile(List<Double> times, double share) {
         return times.stream().sorted().toList().get((int) Math.ceil(times.size() * share) - 1);
     }
 

@@ -51,6 +51,15 @@ record ScaleUsage(double cpuSeconds, long kilobytes) {
         }
     }
 
+    /** What a process has in RAM now, with the pages that it shares. */
+    static long residentKilobytes(ProcessHandle process) {
+        try {
+            return kilobytes(Path.of("/proc", Long.toString(process.pid()), "status"), "VmRSS:");
+        } catch (IOException ended) {
+            throw new AssertionError("a process ended while it was measured", ended);
+        }
+    }
+
     private static long kilobytes(Path file, String field) throws IOException {
         return Files.readAllLines(file).stream()
                 .filter(line -> line.startsWith(field))

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Waits for a fleet, says now and then how far it is, and gives up when the time is over. */
 final class ScaleWatch {
@@ -60,19 +61,28 @@ final class ScaleWatch {
         return taken;
     }
 
-    void until(String what, ScaleFleet fleet, BooleanSupplier condition) {
+    /**
+     * @param replicas that must keep running
+     * @param standing says how far it is
+     */
+    void until(
+            String what,
+            Supplier<List<ClusterUnderTest.Replica>> replicas,
+            Supplier<String> standing,
+            BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            fleet.replicas().forEach(ScaleWatch::requireAlive);
+            replicas.get().forEach(ScaleWatch::requireAlive);
             if (elapsed().compareTo(limit) > 0) {
                 throw new AssertionError(
-                        "--limit is over before %s: %s".formatted(what, fleet.standing()));
+                        "the limit of %d s is over before %s: %s"
+                                .formatted(limit.toSeconds(), what, standing.get()));
             }
             if (elapsed().minus(told).compareTo(TELL_EVERY) > 0) {
                 told = elapsed();
-                say(fleet.standing());
-                fleet.replicas().forEach(this::tellWarnings);
+                say(standing.get());
+                replicas.get().forEach(this::tellWarnings);
             }
-            LockSupport.parkNanos(PAUSE.toNanos() * Math.max(1, fleet.replicas().size() / 2));
+            LockSupport.parkNanos(PAUSE.toNanos() * Math.max(1, replicas.get().size() / 2));
         }
     }
 
