@@ -4,7 +4,7 @@ import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the agent that a report is about. */
+/** Finds the agent that a report is about. Many threads may ask at once. */
 public interface ReporterDirectory {
     /** The credential that an agent is bound to; empty for an unknown agent. */
     Optional<String> credentialOf(AgentId agent);

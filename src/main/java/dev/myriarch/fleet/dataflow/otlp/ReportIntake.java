@@ -37,7 +37,12 @@ public final class ReportIntake {
     static final int AGENT_BURST = 20;
     private static final int MAX_AGENTS = 10_000;
     private static final int MAX_MESSAGE_LENGTH = 1000;
-    private static final Duration CPU_WAIT = Duration.ofSeconds(1);
+
+    /**
+     * Outlasts a burst of TLS handshakes on the same cores. With a lookup, it still ends before the
+     * 10 seconds after which a collector gives up.
+     */
+    private static final Duration CPU_WAIT = Duration.ofSeconds(3);
 
     private final ReporterResolver resolver;
     private final ReportQueue queue;

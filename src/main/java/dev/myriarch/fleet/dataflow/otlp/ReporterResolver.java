@@ -12,15 +12,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
  * Decides which agent a report is about, among those bound to its credential. Results are cached,
- * and the binding is checked again when the report is stored. Lookups use one database connection
- * at a time. Thread-safe.
+ * and the binding is checked again when the report is stored. Thread-safe.
  */
 final class ReporterResolver {
     private static final Logger LOG = System.getLogger("dev.myriarch.dataflow");
@@ -30,8 +27,6 @@ final class ReporterResolver {
 
     /** Short, because a report can arrive before its agent has registered. */
     private static final Duration UNBOUND_TTL = Duration.ofSeconds(2);
-
-    private static final Duration LOOKUP_WAIT = Duration.ofSeconds(1);
 
     sealed interface Resolution {
         record Bound(AgentId agent) implements Resolution {}
@@ -47,7 +42,6 @@ final class ReporterResolver {
     private final ReporterDirectory directory;
     private final InstantSource clock;
     private final FailureLog failures;
-    private final Semaphore lookups = new Semaphore(1, true);
     private final ReentrantLock lock = new ReentrantLock();
     private final BoundedMap<Cached> cache = new BoundedMap<>(MAX_CACHED);
 
@@ -57,8 +51,7 @@ final class ReporterResolver {
         failures = new FailureLog(LOG, clock);
     }
 
-    Resolution resolve(String credential, String instanceId, String hostName)
-            throws InterruptedException {
+    Resolution resolve(String credential, String instanceId, String hostName) {
         // A digest, so that the size of the cache doesn't depend on the names that peers send.
         String key =
                 UUID.nameUUIDFromBytes(
@@ -72,9 +65,6 @@ final class ReporterResolver {
         if (cached.isPresent()) {
             return cached.get().resolution;
         }
-        if (!lookups.tryAcquire(LOOKUP_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-            return new Resolution.Unavailable();
-        }
         try {
             Cached found = lookUp(credential, instanceId, hostName, now);
             var _ = locked(() -> Optional.ofNullable(cache.put(key, found)));
@@ -85,8 +75,6 @@ final class ReporterResolver {
                     "looking up the agent of a self-telemetry report failed; the report is discarded",
                     e);
             return new Resolution.Unavailable();
-        } finally {
-            lookups.release();
         }
     }
 
